@@ -243,10 +243,11 @@ bool DemoDriver::driveWizard()
             consent->setText(controller.consentWord());
         }
     }
-    if (controller.page() == ui::UpgradeController::Page::Staging && !controller.isStaged()) {
-        if (!controller.isStaging() && press(QStringLiteral("stagingButton"))) {
+    if (controller.page() == ui::UpgradeController::Page::Staging
+        && !controller.files().isStaged()) {
+        if (!controller.files().isStaging() && press(QStringLiteral("stagingButton"))) {
             say(QStringLiteral("staging the package on every node"));
-        } else if (controller.isStaging() && m_picturedStep == 0) {
+        } else if (controller.files().isStaging() && m_picturedStep == 0) {
             m_picturedStep = 1;
             picture(QStringLiteral("staging"));
         }

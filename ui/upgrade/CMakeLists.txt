@@ -4,5 +4,5 @@ quorate_library(NAME ui_upgrade
           UpgradeController.cpp UpgradePane.cpp
           UpgradeWizard.cpp SaveReport.cpp StepOutput.cpp VendorFilesPage.cpp WizardPages.cpp
     Lanes.cpp OtherRunPage.cpp AvailabilityStrip.cpp PlanFacts.cpp PreflightMessage.cpp TakeOverDialog.cpp
-    CheckList.cpp OffersCard.cpp PlanDetails.cpp ProgressTable.cpp
+    CheckList.cpp OffersCard.cpp PlanDetails.cpp ProgressTable.cpp WizardPackage.cpp
   LINKS quorate::ui_cluster quorate::ui_common quorate::service Qt6::Widgets)

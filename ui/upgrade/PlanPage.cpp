@@ -81,14 +81,20 @@ KeyValueItem checksFact(const UpgradeController& wizard)
                 Glyph::Turning};
     }
     const qsizetype overridden = wizard.overrides().size();
+    const auto results = openChecks(wizard);
+    const bool isRisky = overridden > 0 || std::ranges::any_of(results, service::isWarning);
+    const bool isKnown = std::ranges::none_of(results, [](const procedure::CheckResult& result) {
+        return result.outcome == procedure::CheckOutcome::NotVerified
+               || result.outcome == procedure::CheckOutcome::Unknown;
+    });
+    const Glyph calm = isKnown ? Glyph::Check : Glyph::Ring;
     return {key,
-            Text::sentences({service::checksSummary(openChecks(wizard)),
+            Text::sentences({service::checksSummary(results),
                              overridden == 0 ? Text()
                                              : Text::tr("%n checks are overridden",
                                                         "%n check is overridden", overridden)})
                 .translated(),
-            TextStyle::Body, overridden == 0 ? Tone::Plain : Tone::Warn,
-            overridden == 0 ? Glyph::Check : Glyph::Triangle};
+            TextStyle::Body, isRisky ? Tone::Warn : Tone::Plain, isRisky ? Glyph::Triangle : calm};
 }
 
 std::vector<KeyValueItem> planFacts(const UpgradeController& wizard, const procedure::Plan& plan,
@@ -105,6 +111,8 @@ std::vector<KeyValueItem> planFacts(const UpgradeController& wizard, const proce
          hurts ? Tone::Warn : Tone::Plain, hurts ? Glyph::Triangle : Glyph::None},
         {PlanPage::tr("If it fails"), summary.ifItFails.translated()},
         checksFact(wizard),
+        {PlanPage::tr("Not verified"),
+         Text::join(service::unverifiedTitles(openChecks(wizard)), "; ").translated()},
         {PlanPage::tr("Risk"), translated(summary.risks + wizard.admission().risks).join(u'\n'),
          TextStyle::Body, Tone::Warn, Glyph::Triangle},
         {PlanPage::tr("Options"), plan.rollsBack.isEmpty() ? optionsText(wizard) : QString()},

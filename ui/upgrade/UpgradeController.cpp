@@ -12,8 +12,6 @@
 #include "ui/cluster/StateWords.h"
 #include "ui/upgrade/MethodChoice.h"
 
-#include <QPointer>
-
 #include <algorithm>
 
 namespace quorate::ui {
@@ -31,7 +29,11 @@ UpgradeController::UpgradeController(const UiContext& context, service::ClusterS
     : QObject(parent)
     , m_context(context)
     , m_cluster(cluster)
+    , m_files(context.upgrades)
 {
+    connect(&m_files, &WizardPackage::verified, this, &UpgradeController::takePackage);
+    connect(&m_files, &WizardPackage::failed, this, &UpgradeController::setProblem);
+    connect(&m_files, &WizardPackage::stagingEnded, this, &UpgradeController::changed);
     m_methods = methodsFor(context.upgrades, cluster.status()->identity);
     m_method = onlyFitting(m_methods, *cluster.status()->snapshot);
     m_parameters = proposedParameters(method(), *cluster.status()->snapshot);
@@ -42,11 +44,7 @@ UpgradeController::UpgradeController(const UiContext& context, service::ClusterS
     compareMethods();
 }
 
-UpgradeController::~UpgradeController()
-{
-    m_work.request_stop();
-    m_stagingStop.request_stop();
-}
+UpgradeController::~UpgradeController() { m_work.request_stop(); }
 
 void UpgradeController::setProblem(const Error& error)
 {
@@ -77,8 +75,7 @@ void UpgradeController::dropFrom(Page page)
     m_accepted.clear();
     m_consent.clear();
     if (page < Page::Plan) {
-        m_staged = false;
-        m_progress.clear();
+        m_files.forgetStaging();
     }
 }
 
@@ -172,7 +169,7 @@ void UpgradeController::chooseMethod(const ProcedureId& id)
 
 void UpgradeController::beginWithMethod(const ProcedureId& id)
 {
-    if (!m_staging && std::ranges::count(m_methods, id, &procedure::Procedure::id) > 0) {
+    if (!m_files.isStaging() && std::ranges::count(m_methods, id, &procedure::Procedure::id) > 0) {
         chooseMethod(id);
         showOptions();
     }
@@ -190,7 +187,7 @@ void UpgradeController::beginWithFile()
 
 void UpgradeController::showOptions()
 {
-    if (!m_staging && !isSavedPlan()) {
+    if (!m_files.isStaging() && !isSavedPlan()) {
         dropFrom(Page::Plan);
         m_page = Page::Method;
         m_problem.reset();
@@ -357,7 +354,7 @@ QString UpgradeController::whatPlanLacks() const
 
 QString UpgradeController::whyNot() const
 {
-    if (m_busy || m_staging) {
+    if (m_busy || m_files.isStaging()) {
         return tr("Please wait…");
     }
     switch (m_page) {
@@ -366,7 +363,7 @@ QString UpgradeController::whyNot() const
     case Page::Plan: return whatPlanLacks();
     case Page::Staging: break;
     }
-    return m_staged ? QString() : tr("Stage the package on every node to continue.");
+    return m_files.isStaged() ? QString() : tr("Stage the package on every node to continue.");
 }
 
 void UpgradeController::goOn()
@@ -391,7 +388,7 @@ void UpgradeController::goOn()
 
 void UpgradeController::goBack()
 {
-    if (m_page == firstPage() || m_staging) {
+    if (m_page == firstPage() || m_files.isStaging()) {
         return;
     }
     m_problem.reset();
@@ -553,54 +550,34 @@ void UpgradeController::forgetPackage()
 void UpgradeController::chooseFiles(const service::PackageRequest& files)
 {
     dropFrom(Page::Package);
-    m_paths = files.paths;
     m_package.reset();
-    m_read = {0, 0};
     service::PackageRequest asked = files;
     if (m_preset.saved && m_preset.saved->package) {
         service::relocate(*m_preset.saved->package, files.paths);
         asked.planned = m_preset.saved->package;
-        if (const auto present =
-                service::checkPresent(*asked.planned, Text::tr("Select your copy of it"));
-            !present) {
-            setProblem(present.error());
-            return;
-        }
     }
-    setBusy(true);
-    const int generation = m_generation;
-    // Ignore progress if the user leaves the wizard while a package is being read or staged.
-    const auto progress = [this, self = QPointer(this), generation](qint64 done, qint64 total) {
-        if (self && generation == m_generation) {
-            m_read = {done, total};
-            Q_EMIT stagingChanged();
-        }
-    };
-    deliver(m_context.upgrades.inspectFiles(asked, m_cluster.status()->identity.id, progress,
-                                            m_work.get_token()),
-            this, [this, generation](Result<Package> package) {
-                if (generation != m_generation) {
-                    return;
-                }
-                if (!package) {
-                    setProblem(package.error());
-                    return;
-                }
-                if (const auto judged =
-                        procedure::judgePackage(m_methods, *m_cluster.status()->snapshot, *package);
-                    !judged && !isSavedPlan()) { // that is judged as a whole
-                    setProblem(judged.error());
-                    return;
-                }
-                m_package = *std::move(package);
-                compareMethods();
-                setBusy(false);
-            });
+    m_busy = true;
+    m_problem.reset();
+    m_files.read(asked, m_cluster.status()->identity.id, m_work.get_token());
+    Q_EMIT changed();
+}
+
+void UpgradeController::takePackage(const Package& package)
+{
+    if (const auto judged =
+            procedure::judgePackage(m_methods, *m_cluster.status()->snapshot, package);
+        !judged && !isSavedPlan()) { // that is judged as a whole
+        setProblem(judged.error());
+        return;
+    }
+    m_package = package;
+    compareMethods();
+    setBusy(false);
 }
 
 void UpgradeController::beginWith(const QString& path, const QStringList& more)
 {
-    if (m_staging || (isSavedPlan() && !needsPackage())
+    if (m_files.isStaging() || (isSavedPlan() && !needsPackage())
         || (takesVendorFiles()
             && std::ranges::none_of(m_methods, &procedure::Procedure::needsPackage))) {
         return;
@@ -611,9 +588,11 @@ void UpgradeController::beginWith(const QString& path, const QStringList& more)
 
 void UpgradeController::enterStaging()
 {
-    m_staged = m_staged || std::ranges::all_of(m_plan->order, [this](const NodeId& node) {
-                   return holdsPackage(*this, node);
-               });
+    if (m_plan && std::ranges::all_of(m_plan->order, [this](const NodeId& node) {
+            return holdsPackage(*this, node);
+        })) {
+        m_files.markStaged();
+    }
     if (m_cluster.status()->practice) {
         startStaging();
     }
@@ -621,36 +600,11 @@ void UpgradeController::enterStaging()
 
 void UpgradeController::startStaging()
 {
-    if (m_staging || m_staged || !m_plan || !m_package) {
+    if (m_files.isStaging() || m_files.isStaged() || !m_plan || !m_package) {
         return;
     }
-    m_staging = true;
     m_problem.reset();
-    m_stagingStop = {};
-    const auto listener = [this, self = QPointer(this)](const platform::StagingProgress& progress) {
-        if (self) { // staging can outlive the wizard
-            m_progress[progress.node] = progress;
-            Q_EMIT stagingChanged();
-        }
-    };
-    deliver(m_context.upgrades.stage(m_plan->cluster.id, *m_package, m_plan->order, listener,
-                                     m_stagingStop.get_token()),
-            this,
-            [this](Result<std::vector<StagedPackage>> outcome) { onStaged(std::move(outcome)); });
-    Q_EMIT changed();
-}
-
-void UpgradeController::stopStaging() { m_stagingStop.request_stop(); }
-
-void UpgradeController::onStaged(Result<std::vector<StagedPackage>> outcome)
-{
-    m_staging = false;
-    if (outcome) {
-        m_staged = true;
-    } else if (outcome.error().kind != ErrorKind::Cancelled) {
-        m_problem = outcome.error();
-    }
-    Q_EMIT stagingChanged();
+    m_files.stage(*m_package, *m_plan);
     Q_EMIT changed();
 }
 

@@ -5,6 +5,7 @@
 #include "core/service/cluster/ClusterService.h"
 #include "core/service/plan/UpgradeService.h"
 #include "ui/context/UiContext.h"
+#include "ui/upgrade/WizardPackage.h"
 
 #include <QObject>
 
@@ -49,9 +50,7 @@ public:
     /// Starts over with this package, unless one is being staged.
     void beginWith(const QString& path, const QStringList& more = {});
     [[nodiscard]] const std::optional<Package>& package() const { return m_package; }
-    [[nodiscard]] QString packagePath() const { return m_paths.value(0); } ///< even if refused
-    [[nodiscard]] const QStringList& packagePaths() const { return m_paths; }
-    [[nodiscard]] std::pair<qint64, qint64> readProgress() const { return m_read; }
+    [[nodiscard]] const WizardPackage& files() const { return m_files; }
     // Method
     [[nodiscard]] const std::vector<procedure::Procedure>& methods() const { return m_methods; }
     void chooseMethod(const ProcedureId& id);
@@ -121,17 +120,10 @@ public:
     [[nodiscard]] bool hasConsent() const;
     // Staging
     void startStaging();
-    void stopStaging(); ///< keeps what was sent; restarting resumes from there
-    [[nodiscard]] bool isStaging() const { return m_staging; }
-    [[nodiscard]] bool isStaged() const { return m_staged; }
-    [[nodiscard]] const std::map<NodeId, platform::StagingProgress>& progress() const
-    {
-        return m_progress;
-    }
+    void stopStaging() { m_files.stopStaging(); }
 
 Q_SIGNALS:
     void changed();
-    void stagingChanged();
     void started(const quorate::RunId& id);
 
 private:
@@ -142,7 +134,7 @@ private:
     void applyStart();
     void admit();
     void enterStaging();
-    void onStaged(Result<std::vector<StagedPackage>> outcome);
+    void takePackage(const Package& package);
     void startRun();
     [[nodiscard]] service::PlanRequest request() const;
     [[nodiscard]] QString whatPlanLacks() const;
@@ -152,9 +144,8 @@ private:
     Page m_page = Page::Method;
     bool m_busy = false;
     std::optional<Error> m_problem;
-    QStringList m_paths;
+    WizardPackage m_files;
     std::optional<Package> m_package;
-    std::pair<qint64, qint64> m_read;
     std::vector<procedure::Procedure> m_methods;
     std::optional<ProcedureId> m_method;
     std::map<QString, QString> m_parameters;    ///< where they differ from the defaults
@@ -172,12 +163,8 @@ private:
     service::Admission m_admission;
     std::set<QString> m_accepted;
     QString m_consent;
-    bool m_staging = false;
-    bool m_staged = false;
-    std::map<NodeId, platform::StagingProgress> m_progress;
     std::stop_source m_work; ///< reading, simulating
-    std::stop_source m_stagingStop;
-    int m_generation = 0; ///< used to drop outdated results
+    int m_generation = 0;    ///< used to drop outdated results
 };
 
 } // namespace quorate::ui

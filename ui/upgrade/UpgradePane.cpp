@@ -77,7 +77,8 @@ bool UpgradePane::isRunShown() const
 bool UpgradePane::isStaging() const
 {
     return std::ranges::any_of(m_kept, [](const auto& kept) {
-        return kept.second.wizard != nullptr && kept.second.wizard->controller().isStaging();
+        return kept.second.wizard != nullptr
+               && kept.second.wizard->controller().files().isStaging();
     });
 }
 
@@ -265,7 +266,7 @@ void UpgradePane::offerPackage(const QString& path)
 
 void UpgradePane::offerPlan(const procedure::Plan& plan)
 {
-    if (wizard() != nullptr && wizard()->controller().isStaging()) {
+    if (wizard() != nullptr && wizard()->controller().files().isStaging()) {
         m_context.dialogs.showMessage(
             {.tone = Tone::Plain,
              .title = tr("A package is being staged"),

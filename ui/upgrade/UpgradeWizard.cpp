@@ -155,7 +155,7 @@ bool UpgradeWizard::eventFilter(QObject* watched, QEvent* event)
 /// Asks for confirmation only during staging; no other page sends anything.
 void UpgradeWizard::close()
 {
-    if (!m_controller->isStaging()) {
+    if (!m_controller->files().isStaging()) {
         Q_EMIT closed();
         return;
     }
@@ -182,7 +182,7 @@ void UpgradeWizard::refreshFooter()
         m_buttons->insertWidget(place, m_next);
     }
     m_back->setEnabled(m_controller->page() != m_controller->firstPage()
-                       && !m_controller->isStaging());
+                       && !m_controller->files().isStaging());
     m_next->setText(nextText());
     m_next->setEnabled(m_controller->canGoOn());
     m_reason->setText(m_controller->whyNot());
@@ -248,8 +248,8 @@ bool UpgradeWizard::waitsForPerson() const
 {
     const bool isSimulating =
         m_controller->page() == Page::Plan && !m_controller->simulation().has_value();
-    return !m_reason->text().isEmpty() && !m_controller->isBusy() && !m_controller->isStaging()
-           && !isSimulating
+    return !m_reason->text().isEmpty() && !m_controller->isBusy()
+           && !m_controller->files().isStaging() && !isSimulating
            && m_pages[static_cast<size_t>(m_controller->page())]->toDo()->isEnabled();
 }
 

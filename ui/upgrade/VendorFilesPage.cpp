@@ -67,7 +67,7 @@ VendorFilesPage::VendorFilesPage(const UiContext& context, UpgradeController& co
         connect(field, &QLineEdit::textChanged, &controller, &UpgradeController::forgetPackage);
         connect(field, &QLineEdit::returnPressed, this, &VendorFilesPage::verify);
     }
-    connect(&controller, &UpgradeController::stagingChanged, this,
+    connect(&controller.files(), &WizardPackage::progressed, this,
             &VendorFilesPage::refreshProgress);
 }
 
@@ -164,17 +164,17 @@ void VendorFilesPage::verify()
 void VendorFilesPage::refreshProgress()
 {
     constexpr int kSteps = 1000;
-    const auto [done, total] = m_controller.readProgress();
+    const auto [done, total] = m_controller.files().readProgress();
     m_bar->setRange(0, kSteps);
     m_bar->setValue(total > 0 ? static_cast<int>(kSteps * done / total) : 0);
 }
 
 void VendorFilesPage::refresh()
 {
-    if (const QString& path = m_controller.packagePath();
+    if (const QString& path = m_controller.files().path();
         std::exchange(m_shownPath, path) != path) { // from an earlier run
         const QSignalBlocker quiet(m_files);
-        m_files->setPlainText(m_controller.packagePaths().join(u'\n'));
+        m_files->setPlainText(m_controller.files().paths().join(u'\n'));
     }
     m_verify->setEnabled(!m_files->lines().isEmpty());
     m_bar->setVisible(m_controller.isBusy());

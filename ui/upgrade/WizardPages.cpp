@@ -88,7 +88,7 @@ PackagePage::PackagePage(const UiContext& context, UpgradeController& controller
                                           }
                                       });
     });
-    connect(&controller, &UpgradeController::stagingChanged, this, &PackagePage::refreshProgress);
+    connect(&controller.files(), &WizardPackage::progressed, this, &PackagePage::refreshProgress);
 }
 
 QWidget* PackagePage::makePracticeButton()
@@ -113,7 +113,7 @@ QWidget* PackagePage::makePracticeButton()
 
 void PackagePage::refreshProgress()
 {
-    const auto [done, total] = m_controller.readProgress();
+    const auto [done, total] = m_controller.files().readProgress();
     m_bar->setRange(0, 1000);
     m_bar->setValue(total > 0 ? static_cast<int>(1000.0 * double(done) / double(total)) : 0);
 }
@@ -124,8 +124,8 @@ void PackagePage::refresh()
     refreshProgress();
     const auto& package = m_controller.package();
     m_card->setVisible(package.has_value());
-    if (!m_controller.packagePath().isEmpty() && !m_path->hasFocus()) { // may come from a drop
-        m_path->setText(m_controller.packagePath());
+    if (!m_controller.files().path().isEmpty() && !m_path->hasFocus()) { // may come from a drop
+        m_path->setText(m_controller.files().path());
     }
     if (!package) {
         return;
@@ -180,26 +180,26 @@ StagingPage::StagingPage(const UiContext& context, UpgradeController& controller
     m_column->addWidget(card);
     m_column->addStretch(1);
     connect(m_button, &QPushButton::clicked, this, [this] {
-        m_controller.isStaging() ? m_controller.stopStaging() : m_controller.startStaging();
+        m_controller.files().isStaging() ? m_controller.stopStaging() : m_controller.startStaging();
     });
-    connect(&controller, &UpgradeController::stagingChanged, this, &StagingPage::refreshRows);
+    connect(&controller.files(), &WizardPackage::progressed, this, &StagingPage::refreshRows);
 }
 
 QWidget* StagingPage::toDo()
 {
-    return m_controller.isStaged() ? static_cast<QWidget*>(m_summary) : m_button;
+    return m_controller.files().isStaged() ? static_cast<QWidget*>(m_summary) : m_button;
 }
 
 void StagingPage::refresh()
 {
-    m_button->setText(m_controller.isStaging()          ? tr("Stop staging")
-                      : m_controller.progress().empty() ? tr("Stage package")
-                                                        : tr("Resume staging"));
-    m_button->setEnabled(!m_controller.isStaged());
-    m_summary->setFocusPolicy(m_controller.isStaged() ? Qt::StrongFocus : Qt::NoFocus);
-    m_summary->setText(m_controller.isStaged()
+    m_button->setText(m_controller.files().isStaging()          ? tr("Stop staging")
+                      : m_controller.files().progress().empty() ? tr("Stage package")
+                                                                : tr("Resume staging"));
+    m_button->setEnabled(!m_controller.files().isStaged());
+    m_summary->setFocusPolicy(m_controller.files().isStaged() ? Qt::StrongFocus : Qt::NoFocus);
+    m_summary->setText(m_controller.files().isStaged()
                            ? tr("The package is staged and verified on every node.")
-                       : m_controller.isStaging()
+                       : m_controller.files().isStaging()
                            ? tr("Copying the package to every node. Nothing is installed yet.")
                            : tr("Staging copies the package to every node without installing it. "
                                 "You can stop at any time and resume later."));
@@ -221,13 +221,14 @@ void StagingPage::refreshRows()
             row->setCancellable(false);
             m_rowLayout->addWidget(row);
         }
-        const auto found = m_controller.progress().find(node);
+        const auto found = m_controller.files().progress().find(node);
         ProgressRow::Progress shown;
-        if (found == m_controller.progress().end()) {
-            const bool isThere = m_controller.isStaged() || holdsPackage(m_controller, node);
-            shown.state = isThere                    ? tr("Staged and verified")
-                          : m_controller.isStaging() ? tr("Waiting")
-                                                     : tr("Not staged");
+        if (found == m_controller.files().progress().end()) {
+            const bool isThere =
+                m_controller.files().isStaged() || holdsPackage(m_controller, node);
+            shown.state = isThere                            ? tr("Staged and verified")
+                          : m_controller.files().isStaging() ? tr("Waiting")
+                                                             : tr("Not staged");
             shown.done = shown.total = isThere ? 1 : 0;
             shown.tone = isThere ? Tone::Ok : shown.tone;
             row->setProgress(shown);

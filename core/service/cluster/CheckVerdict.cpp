@@ -135,8 +135,7 @@ TextList checkNotices(const std::vector<CheckResult>& results)
 Text checksSummary(const std::vector<CheckResult>& results)
 {
     const auto failed = std::ranges::count_if(results, &CheckResult::blocks);
-    const auto unverified =
-        std::ranges::count(results, CheckOutcome::NotVerified, &CheckResult::outcome);
+    const auto unverified = unverifiedTitles(results).size();
     const auto warnings = std::ranges::count_if(results, isWarning);
     return Text::sentences(
         {failed == 0 ? Text::tr("No blocking problems were found")
@@ -146,6 +145,17 @@ Text checksSummary(const std::vector<CheckResult>& results)
          unverified > 0 ? Text::tr("%n checks could not be verified",
                                    "%n check could not be verified", unverified)
                         : Text()});
+}
+
+TextList unverifiedTitles(const std::vector<CheckResult>& results)
+{
+    TextList titles;
+    for (const CheckResult& result : results) {
+        if (result.outcome == CheckOutcome::NotVerified && !titles.contains(result.title)) {
+            titles.append(result.title);
+        }
+    }
+    return titles;
 }
 
 } // namespace quorate::service

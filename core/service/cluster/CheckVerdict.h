@@ -45,4 +45,7 @@ struct CheckFindings {
 /// "2 problems must be fixed first. 1 check is not verified."
 [[nodiscard]] Text checksSummary(const std::vector<procedure::CheckResult>& results);
 
+/// The titles of the checks that could not be verified, each once.
+[[nodiscard]] TextList unverifiedTitles(const std::vector<procedure::CheckResult>& results);
+
 } // namespace quorate::service

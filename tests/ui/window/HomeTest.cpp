@@ -238,7 +238,7 @@ TEST_F(Home, TheWizardItsConsentsAndItsStagingStayWhenAnotherClusterIsLookedAt)
     window->showCluster(first());
     EXPECT_EQ(window->upgradePane().wizard(), wizard);
     EXPECT_TRUE(wizard->isVisible());
-    EXPECT_TRUE(controller.isStaging());
+    EXPECT_TRUE(controller.files().isStaging());
     EXPECT_TRUE(controller.hasConsent());
 }
 
@@ -338,7 +338,7 @@ TEST_F(Home, APackageThatIsDroppedOnAnyPageIsInTheWizard)
         return window->upgradePane().wizard() != nullptr
                && window->upgradePane().wizard()->controller().package().has_value();
     }));
-    EXPECT_EQ(window->upgradePane().wizard()->controller().packagePath(), path);
+    EXPECT_EQ(window->upgradePane().wizard()->controller().files().path(), path);
 }
 
 TEST_F(Home, TheGuideIsWholeAndFindsWhatIsAskedFor)

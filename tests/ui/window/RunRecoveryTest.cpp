@@ -222,7 +222,7 @@ TEST_F(RunRecovery, EndAndPlanAgainKeepsTheChoicesAndLeavesNothingOpen)
         find<ProblemCard>("runAttention")->content().quote.startsWith(view.cause.english()));
     ASSERT_TRUE(test::waitUntil([this] { return window->upgradePane().wizard() != nullptr; }));
     const UpgradeController& again = window->upgradePane().wizard()->controller();
-    EXPECT_EQ(again.packagePath(), view.packagePath);
+    EXPECT_EQ(again.files().path(), view.packagePath);
     EXPECT_EQ(again.window(), view.window);
     EXPECT_TRUE(find<QAbstractButton>("windowEndCheck")->isChecked());
 }

@@ -3,6 +3,7 @@
 
 #include "core/procedure/load/Loader.h"
 #include "ui/common/table/TableView.h"
+#include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"
@@ -92,7 +93,8 @@ TEST_F(Wizard, ATypedPathMayHaveQuotesAndATilde)
 {
     find<QLineEdit>("packageEdit")->setText(QStringLiteral("\"~/update (1).qpkg\""));
     press("packageReadButton");
-    EXPECT_EQ(controller().packagePath(), QDir::home().filePath(QStringLiteral("update (1).qpkg")));
+    EXPECT_EQ(controller().files().path(),
+              QDir::home().filePath(QStringLiteral("update (1).qpkg")));
 }
 
 TEST_F(Wizard, NoProcedureIsLeftOutWhenAllAreGood)
@@ -140,6 +142,18 @@ TEST_F(Wizard, TheMaintenanceWindowGoesIntoThePlanUnlessItEndsBeforeItStarts)
     const TimePoint expected{Millis(start.toMSecsSinceEpoch())};
     EXPECT_EQ(upgrades.asked.back().window,
               (procedure::Window{expected, expected + std::chrono::hours(1)}));
+}
+
+TEST_F(Wizard, UnverifiedChecksAreNamedAndGetNoTick)
+{
+    procedure::CheckResult clocks;
+    clocks.title = u"The clocks agree"_qs;
+    clocks.outcome = procedure::CheckOutcome::NotVerified;
+    upgrades.nextChecks = {clocks, clocks};
+    toPlan();
+    const auto facts = find<KeyValueList>("planFacts")->items();
+    EXPECT_EQ(std::ranges::count(facts, Glyph::Check, &KeyValueItem::glyph), 0);
+    EXPECT_EQ(std::ranges::count(facts, clocks.title.english(), &KeyValueItem::value), 1);
 }
 
 TEST_F(Wizard, NothingGoesOnWithoutAPackage)
@@ -219,7 +233,7 @@ TEST_F(Wizard, UsersCutOffNeedTheTypedConsent)
     toPlan();
     acceptAll();
     ASSERT_TRUE(next() && press("stagingButton"));
-    ASSERT_TRUE(test::waitUntil([&] { return controller().isStaged(); }));
+    ASSERT_TRUE(test::waitUntil([&] { return controller().files().isStaged(); }));
     EXPECT_FALSE(controller().canGoOn());
     find<QLineEdit>("consentEdit")->setText(QStringLiteral("yes"));
     EXPECT_FALSE(controller().canGoOn());
@@ -255,16 +269,16 @@ TEST_F(Wizard, StagingStopsAndGoesOnAndThenTheRunStarts)
     upgrades.holdStaging = true;
     EXPECT_EQ(find<ProgressRow>("staging-node-1")->figures(), QStringLiteral("Not staged"));
     press("stagingButton");
-    EXPECT_TRUE(controller().isStaging());
+    EXPECT_TRUE(controller().files().isStaging());
     EXPECT_EQ(find<ProgressRow>("staging-node-1")->figures(), QStringLiteral("Waiting"));
     press("stagingButton");
-    ASSERT_TRUE(test::waitUntil([&] { return !controller().isStaging(); }));
-    EXPECT_FALSE(controller().isStaged());
+    ASSERT_TRUE(test::waitUntil([&] { return !controller().files().isStaging(); }));
+    EXPECT_FALSE(controller().files().isStaged());
     EXPECT_FALSE(controller().problem().has_value());
     EXPECT_FALSE(controller().canGoOn());
     upgrades.holdStaging = false;
     press("stagingButton");
-    ASSERT_TRUE(test::waitUntil([&] { return controller().isStaged(); }));
+    ASSERT_TRUE(test::waitUntil([&] { return controller().files().isStaged(); }));
     runs.add(fixtures::runAtNodeTwo());
     ASSERT_TRUE(press("wizardNextButton"));
     ASSERT_EQ(runs.started.size(), 1U);
@@ -286,7 +300,7 @@ TEST_F(Wizard, TheTypedConsentNeedsNoTickAndAPracticeClusterStagesByItself)
     acceptAll();
     find<QLineEdit>("consentEdit")->setText(QStringLiteral("gateway-prod"));
     ASSERT_TRUE(next());
-    EXPECT_TRUE(test::waitUntil([&] { return controller().isStaged(); }));
+    EXPECT_TRUE(test::waitUntil([&] { return controller().files().isStaged(); }));
     EXPECT_TRUE(runs.started.empty());
 }
 
@@ -325,7 +339,7 @@ TEST_F(Wizard, WhatIsToldOfStagingAfterItWasLeftReachesNobody)
     press("stagingButton");
     dialogs.confirmAnswers = {false, true};
     press("wizardCloseButton");
-    EXPECT_TRUE(controller().isStaging()) << "only a yes ends it";
+    EXPECT_TRUE(controller().files().isStaging()) << "only a yes ends it";
     press("wizardCloseButton");
     ASSERT_TRUE(test::waitUntil([&] { return window->upgradePane().wizard() == nullptr; }));
     platform::StagingProgress late; // a server's end comes when the wizard has gone
