@@ -220,22 +220,6 @@
         <translation>%1/s</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 min</translation>
-    </message>
-    <message>
-        <source>%1 h %2 min</source>
-        <translation>%1 h %2 min</translation>
-    </message>
-    <message>
-        <source>%1 d</source>
-        <translation>%1 Tage</translation>
-    </message>
-    <message>
         <source> UTC</source>
         <translation> UTC</translation>
     </message>
@@ -1024,10 +1008,6 @@
         <translation>Lizenzbedingungen</translation>
     </message>
     <message>
-        <source>Licences</source>
-        <translation>Lizenzen</translation>
-    </message>
-    <message>
         <source>Host</source>
         <translation>Host</translation>
     </message>
@@ -1056,20 +1036,12 @@
         <translation>vor %1</translation>
     </message>
     <message>
-        <source>This session has missed at least six heartbeats (one is due every ten minutes). It is probably abandoned, but still holds a licence.</source>
-        <translation>Von dieser Sitzung fehlen mindestens sechs Lebenszeichen (alle zehn Minuten wird eines erwartet). Sie ist vermutlich verwaist, belegt aber weiterhin eine Lizenz.</translation>
-    </message>
-    <message>
         <source>d MMMM yyyy</source>
         <translation>d. MMMM yyyy</translation>
     </message>
     <message>
         <source>dddd d MMMM yyyy, HH:mm</source>
         <translation>dddd, d. MMMM yyyy, HH:mm</translation>
-    </message>
-    <message>
-        <source>Enter the number of licences on the Pools tab.</source>
-        <translation>Geben Sie die Lizenzanzahl auf der Registerkarte „Pools“ ein.</translation>
     </message>
     <message>
         <source>Production</source>
@@ -1384,10 +1356,6 @@
         <translation>Falls ein Poolname falsch geschrieben ist, korrigieren Sie die Datei und importieren Sie sie erneut, oder löschen Sie auf der Registerkarte „Pools“ die Nutzung des falsch geschriebenen Pools.</translation>
     </message>
     <message>
-        <source>Licence hours</source>
-        <translation>Lizenzstunden</translation>
-    </message>
-    <message>
         <source>%1, has errors</source>
         <translation>%1, mit Fehlern</translation>
     </message>
@@ -1586,6 +1554,22 @@
     <message>
         <source>down?</source>
         <translation>ausgefallen?</translation>
+    </message>
+    <message>
+        <source>Limit</source>
+        <translation>Limit</translation>
+    </message>
+    <message>
+        <source>Usage hours</source>
+        <translation>Nutzungsstunden</translation>
+    </message>
+    <message>
+        <source>This session has missed at least six heartbeats (one is due every ten minutes). It is probably abandoned, but still counts as in use.</source>
+        <translation>Von dieser Sitzung fehlen mindestens sechs Lebenszeichen (alle zehn Minuten wird eines erwartet). Sie ist vermutlich verwaist, wird aber weiterhin gezählt.</translation>
+    </message>
+    <message>
+        <source>Enter the limit on the Pools tab.</source>
+        <translation>Geben Sie das Limit auf der Registerkarte „Pools“ ein.</translation>
     </message>
 </context>
 <context>
@@ -8501,10 +8485,6 @@
         <translation>Endzeit</translation>
     </message>
     <message>
-        <source>Licences</source>
-        <translation>Lizenzen</translation>
-    </message>
-    <message>
         <source>Peak usage</source>
         <translation>Spitzennutzung</translation>
     </message>
@@ -8515,10 +8495,6 @@
     <message>
         <source>Status</source>
         <translation>Status</translation>
-    </message>
-    <message>
-        <source>Licence pools</source>
-        <translation>Lizenzpools</translation>
     </message>
     <message>
         <source>Since</source>
@@ -8584,14 +8560,6 @@
             <numerusform>%n Ablehnungen</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n licences</source>
-        <comment>%n licence</comment>
-        <translation>
-            <numerusform>%n Lizenz</numerusform>
-            <numerusform>%n Lizenzen</numerusform>
-        </translation>
-    </message>
     <message>
         <source>With %1, no requests would have been denied</source>
         <translation>Mit %1 wäre keine Anfrage abgelehnt worden</translation>
@@ -8599,7 +8567,7 @@
     <message numerus="yes">
         <source>With %1, %n requests would have been denied, all on one day</source>
         <comment>With %1, %n request would have been denied</comment>
-        <extracomment>%1 is a number of licences: &quot;20 licences&quot;.</extracomment>
+        <extracomment>%1 is &quot;a limit of 20&quot;.</extracomment>
         <translation>
             <numerusform>Mit %1 wäre %n Anfrage abgelehnt worden</numerusform>
             <numerusform>Mit %1 wären %n Anfragen abgelehnt worden, alle am selben Tag</numerusform>
@@ -8614,28 +8582,12 @@
         <translation>%1 bis %2 (%3)</translation>
     </message>
     <message>
-        <source>The licences of different pools cannot be combined</source>
-        <translation>Die Lizenzen verschiedener Pools lassen sich nicht zusammenfassen</translation>
-    </message>
-    <message>
         <source>Select one pool first</source>
         <translation>Wählen Sie zuerst einen Pool aus</translation>
     </message>
     <message>
-        <source>Licence usage report</source>
-        <translation>Bericht zur Lizenznutzung</translation>
-    </message>
-    <message>
         <source>No sessions were recorded for this selection</source>
         <translation>Für diese Auswahl wurden keine Sitzungen erfasst</translation>
-    </message>
-    <message numerus="yes">
-        <source>Usage peaked at %1 of %n licences on %2</source>
-        <comment>Usage peaked at %1 of %n licence on %2</comment>
-        <translation>
-            <numerusform>Der Spitzenwert von %1 bei %n Lizenz wurde am %2 erreicht</numerusform>
-            <numerusform>Der Spitzenwert von %1 bei %n Lizenzen wurde am %2 erreicht</numerusform>
-        </translation>
     </message>
     <message>
         <source>Usage peaked at %1 on %2</source>
@@ -8660,10 +8612,6 @@
     <message>
         <source>Also near or over the limit: %1</source>
         <translation>Ebenfalls nahe am Limit oder darüber: %1</translation>
-    </message>
-    <message>
-        <source>The number of licences is unknown for %1</source>
-        <translation>Für %1 ist die Lizenzanzahl unbekannt</translation>
     </message>
     <message numerus="yes">
         <source>A forecast needs 8 full weeks of data, but %n are available</source>
@@ -8724,10 +8672,6 @@
     <message>
         <source>Usage of %1 may be higher than shown, because licences were already in use at the start of the log. Import the earlier log too</source>
         <translation>Die Nutzung von %1 kann höher sein als angezeigt, da zu Beginn des Protokolls bereits Lizenzen belegt waren. Importieren Sie auch das vorherige Protokoll</translation>
-    </message>
-    <message>
-        <source>No licences were in use in this selection</source>
-        <translation>In dieser Auswahl waren keine Lizenzen belegt</translation>
     </message>
     <message numerus="yes">
         <source>%n requests were denied and not granted on retry</source>
@@ -10084,22 +10028,6 @@
     <message>
         <source>%1, the CA of %2.</source>
         <translation>%1, die CA von %2.</translation>
-    </message>
-    <message>
-        <source>Licence pool full</source>
-        <translation>Lizenzpool ausgeschöpft</translation>
-    </message>
-    <message>
-        <source>Licence pool nearly full</source>
-        <translation>Lizenzpool fast ausgeschöpft</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 has %n licences.</source>
-        <comment>%1 has %n licence.</comment>
-        <translation>
-            <numerusform>%1 hat %n Lizenz.</numerusform>
-            <numerusform>%1 hat %n Lizenzen.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Show metering</source>
@@ -17162,14 +17090,6 @@ Globale Optionen
         <translation>Lizenz-ID</translation>
     </message>
     <message>
-        <source>The number of licences for %1 changed from %2 to %3 on %4</source>
-        <translation>Die Anzahl der Lizenzen für %1 hat sich am %4 von %2 auf %3 geändert</translation>
-    </message>
-    <message>
-        <source>The number of licences for %1 last changed on %4, from %2 to %3</source>
-        <translation>Die Anzahl der Lizenzen für %1 hat sich zuletzt am %4 geändert, von %2 auf %3</translation>
-    </message>
-    <message>
         <source>Size unknown</source>
         <translation>Größe unbekannt</translation>
     </message>
@@ -17279,14 +17199,6 @@ Globale Optionen
         <source>All nodes were ready while monitored.</source>
         <translation>Während der Überwachung waren alle Knoten bereit.</translation>
     </message>
-    <message numerus="yes">
-        <source>Quorate warns when %n or more licences are in use.</source>
-        <comment>Quorate warns when %n licence is in use.</comment>
-        <translation>
-            <numerusform>Quorate warnt, wenn %n Lizenz belegt ist.</numerusform>
-            <numerusform>Quorate warnt, wenn mindestens %n Lizenzen belegt sind.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>A run has stopped on %1. Keep the other nodes in service</source>
         <translation>Ein Lauf wurde bei %1 angehalten. Lassen Sie die anderen Knoten in Betrieb</translation>
@@ -17326,10 +17238,6 @@ Globale Optionen
     <message>
         <source>Usage may be higher than shown, because rows were rejected in several imports: %1</source>
         <translation>Die Nutzung kann höher sein als angezeigt, weil bei mehreren Importen Zeilen verworfen wurden: %1</translation>
-    </message>
-    <message>
-        <source>Some sessions name no product, so they are not counted against the licences of any pool</source>
-        <translation>Einige Sitzungen nennen kein Produkt und werden daher auf die Lizenzen keines Pools angerechnet</translation>
     </message>
     <message>
         <source>Not in a pool</source>
@@ -17754,10 +17662,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Um die alten Zeilen zu entfernen, wiederholen Sie den Befehl mit --remove-old-rows</translation>
     </message>
     <message>
-        <source>Licence hours</source>
-        <translation>Lizenzstunden</translation>
-    </message>
-    <message>
         <source>A node cannot replace itself</source>
         <translation>Ein Knoten kann sich nicht selbst ersetzen</translation>
     </message>
@@ -17884,14 +17788,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>This file resembles &quot;%1&quot;. If it is a corrected version, select the option to replace that file below. Otherwise, the old rows are still counted</source>
         <translation>Diese Datei ähnelt „%1“. Falls sie eine korrigierte Version ist, wählen Sie unten die Option zum Ersetzen. Andernfalls zählen die alten Zeilen weiterhin</translation>
-    </message>
-    <message numerus="yes">
-        <source>In the last full week of all stored data (%2 to %3), %1 reached or exceeded its current limit of %n licences</source>
-        <comment>In the last full week of all stored data (%2 to %3), %1 reached or exceeded its current limit of %n licence</comment>
-        <translation>
-            <numerusform>In der letzten vollen Woche aller gespeicherten Daten (%2 bis %3) hat %1 das derzeitige Limit von %n Lizenz erreicht oder überschritten</numerusform>
-            <numerusform>In der letzten vollen Woche aller gespeicherten Daten (%2 bis %3) hat %1 das derzeitige Limit von %n Lizenzen erreicht oder überschritten</numerusform>
-        </translation>
     </message>
     <message>
         <source>Add it to the chain after the server certificate or, if it is your own root, add it as a trusted CA</source>
@@ -26260,10 +26156,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Stromversorgung und Netzwerk von {nodes} prüfen</translation>
     </message>
     <message>
-        <source>This computer gets no response. A host that is only cut off may still serve, so do not force a failover or a new cluster until you know that it is off.</source>
-        <translation>Dieser Computer erhält keine Antwort. Ein Host, der nur abgeschnitten ist, kann weiterarbeiten. Erzwingen Sie daher weder ein Failover noch einen neuen Cluster, bevor Sie wissen, dass er ausgeschaltet ist.</translation>
-    </message>
-    <message>
         <source>{detail}. Check firewalls, routes and peer certificates.</source>
         <translation>{detail}. Prüfen Sie Firewalls, Routen und Peer-Zertifikate.</translation>
     </message>
@@ -26438,10 +26330,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Two parts of the cluster accept writes. What only the stopped part has is lost when it rejoins, so dump its data first.</source>
         <translation>Zwei Teile des Clusters nehmen Schreibzugriffe an. Was nur der gestoppte Teil hat, geht beim Wiederbeitritt verloren. Sichern Sie daher zuerst seine Daten.</translation>
-    </message>
-    <message>
-        <source>Another node holds the leader lock, but Patroni has not demoted this one. Writes that only this node has will be lost.</source>
-        <translation>Ein anderer Knoten hält die Leader-Sperre, aber Patroni hat diesen nicht herabgestuft. Schreibvorgänge, die nur dieser Knoten hat, gehen verloren.</translation>
     </message>
     <message>
         <source>The replicas have lost the primary, but reach Patroni&apos;s store. One of them is promoted when the leader lock expires, by default within 30 s.</source>
@@ -27203,6 +27091,486 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>%1 h %2 min</source>
         <translation>%1 h %2 min</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <translation>%1 Tage</translation>
+    </message>
+    <message>
+        <source>Quantity</source>
+        <translation>Anzahl</translation>
+    </message>
+    <message>
+        <source>Limit</source>
+        <translation>Limit</translation>
+    </message>
+    <message>
+        <source>Pools</source>
+        <translation>Pools</translation>
+    </message>
+    <message>
+        <source>Usage hours</source>
+        <translation>Nutzungsstunden</translation>
+    </message>
+    <message>
+        <source>a limit of %1</source>
+        <translation>einem Limit von %1</translation>
+    </message>
+    <message>
+        <source>The limits of different pools cannot be combined</source>
+        <translation>Die Limits verschiedener Pools lassen sich nicht zusammenfassen</translation>
+    </message>
+    <message>
+        <source>Usage report</source>
+        <translation>Nutzungsbericht</translation>
+    </message>
+    <message>
+        <source>Usage peaked at %1 of %2 on %3</source>
+        <translation>Die Nutzung erreichte am %3 ihren Höchststand von %1 bei einem Limit von %2</translation>
+    </message>
+    <message>
+        <source>The limit for %1 changed from %2 to %3 on %4</source>
+        <translation>Das Limit für %1 hat sich am %4 von %2 auf %3 geändert</translation>
+    </message>
+    <message>
+        <source>The limit for %1 last changed on %4, from %2 to %3</source>
+        <translation>Das Limit für %1 hat sich zuletzt am %4 geändert, von %2 auf %3</translation>
+    </message>
+    <message>
+        <source>Some sessions name no product, so they are not counted against the limit of any pool</source>
+        <translation>Einige Sitzungen nennen kein Produkt und werden daher keinem Pool angerechnet</translation>
+    </message>
+    <message>
+        <source>The limit is unknown for %1</source>
+        <translation>Für %1 ist das Limit unbekannt</translation>
+    </message>
+    <message>
+        <source>In the last full week of all stored data (%2 to %3), %1 reached or exceeded its current limit of %4</source>
+        <translation>In der letzten vollen Woche aller gespeicherten Daten (%2 bis %3) hat %1 das aktuelle Limit von %4 erreicht oder überschritten</translation>
+    </message>
+    <message>
+        <source>Nothing was in use in this selection</source>
+        <translation>In dieser Auswahl gab es keine Nutzung</translation>
+    </message>
+    <message>
+        <source>Pool full</source>
+        <translation>Pool ausgeschöpft</translation>
+    </message>
+    <message>
+        <source>Pool nearly full</source>
+        <translation>Pool fast ausgeschöpft</translation>
+    </message>
+    <message>
+        <source>The limit for %1 is %2.</source>
+        <translation>Das Limit für %1 ist %2.</translation>
+    </message>
+    <message>
+        <source>Do not force a failover or a new cluster until you know that a silent host is off. If it is only cut off, that causes a split brain.</source>
+        <translation>Erzwingen Sie weder ein Failover noch einen neuen Cluster, bevor Sie wissen, dass ein nicht antwortender Host ausgeschaltet ist. Ist er nur abgeschnitten, entsteht sonst ein Split-Brain.</translation>
+    </message>
+    <message>
+        <source>Assume that users are not served</source>
+        <translation>Gehen Sie von einem Ausfall für die Benutzer aus</translation>
+    </message>
+    <message>
+        <source>Split brain: users are not served safely</source>
+        <translation>Split-Brain: kein sicherer Betrieb für die Benutzer</translation>
+    </message>
+    <message>
+        <source>This step is slower than expected: %1 instead of %2</source>
+        <translation>Dieser Schritt dauert länger als erwartet: %1 statt %2</translation>
+    </message>
+    <message>
+        <source>No connected host has the kind &quot;%1&quot;</source>
+        <translation>Kein verbundener Host ist von der Art „%1“</translation>
+    </message>
+    <message>
+        <source>Add such a host to the connection</source>
+        <translation>Fügen Sie der Verbindung einen solchen Host hinzu</translation>
+    </message>
+    <message>
+        <source>line %1 of %2 on %3</source>
+        <translation>Zeile %1 von %2 auf %3</translation>
+    </message>
+    <message>
+        <source>Each series has its own repository. Change %1 to %2 in %3, then try again</source>
+        <translation>Jede Versionsreihe hat eine eigene Paketquelle. Ändern Sie in %3 den Wert %1 in %2, und versuchen Sie es erneut</translation>
+    </message>
+    <message>
+        <source>Quorate first drains %1 in the cluster %2</source>
+        <translation>Quorate evakuiert zuerst %1 im Cluster %2</translation>
+    </message>
+    <message>
+        <source>%1 is still drained in the cluster %2. Once it is healthy, return it to service</source>
+        <translation>%1 ist im Cluster %2 noch evakuiert. Nehmen Sie den Knoten wieder in Betrieb, sobald er fehlerfrei läuft</translation>
+    </message>
+    <message>
+        <source>%1 is not healthy</source>
+        <translation>%1 läuft nicht fehlerfrei</translation>
+    </message>
+    <message>
+        <source>must be true, because another node may have to run the action again</source>
+        <translation>muss true sein, weil ein anderer Knoten die Aktion möglicherweise wiederholen muss</translation>
+    </message>
+    <message>
+        <source>is only for the actions reboot and shutdown</source>
+        <translation>gilt nur für die Aktionen reboot und shutdown</translation>
+    </message>
+    <message>
+        <source>must be &quot;any&quot;, followed by one of the definition&apos;s kinds</source>
+        <translation>muss „any“ lauten, gefolgt von einer Host-Art der Definition</translation>
+    </message>
+    <message>
+        <source>Renew the certificates that the cluster issues itself, one node at a time</source>
+        <translation>Die vom Cluster selbst ausgestellten Zertifikate Knoten für Knoten erneuern</translation>
+    </message>
+    <message>
+        <source>server</source>
+        <translation>Server</translation>
+    </message>
+    <message>
+        <source>owner</source>
+        <translation>Inhaber</translation>
+    </message>
+    <message>
+        <source>front end</source>
+        <translation>Frontend</translation>
+    </message>
+    <message>
+        <source>back end</source>
+        <translation>Backend</translation>
+    </message>
+    <message>
+        <source>Serving the Kubernetes API</source>
+        <translation>Die Kubernetes-API ist verfügbar</translation>
+    </message>
+    <message>
+        <source>etcd member</source>
+        <translation>etcd-Mitglied</translation>
+    </message>
+    <message>
+        <source>Kubernetes does not support a downgrade. To recover from what the run saved, see the manual&apos;s page on kubeadm.</source>
+        <translation>Kubernetes unterstützt kein Downgrade. Die Handbuchseite zu kubeadm beschreibt die Wiederherstellung aus den Sicherungen des Laufs.</translation>
+    </message>
+    <message>
+        <source>Run &quot;kubeadm join&quot; on the new host, then add it to the connection.</source>
+        <translation>Führen Sie auf dem neuen Host „kubeadm join“ aus, und fügen Sie ihn dann der Verbindung hinzu.</translation>
+    </message>
+    <message>
+        <source>Drain the node, run &quot;kubeadm reset&quot; on it, then remove it from the connection.</source>
+        <translation>Evakuieren Sie den Knoten, führen Sie dort „kubeadm reset“ aus, und entfernen Sie ihn dann aus der Verbindung.</translation>
+    </message>
+    <message>
+        <source>Drain pods with emptyDir data too (true or false)</source>
+        <translation>Auch Pods mit emptyDir-Daten entfernen (true oder false)</translation>
+    </message>
+    <message>
+        <source>Drain pods that nothing recreates too (true or false)</source>
+        <translation>Auch Pods entfernen, die nicht neu erstellt werden (true oder false)</translation>
+    </message>
+    <message>
+        <source>Timeout of a drain in seconds</source>
+        <translation>Zeitlimit für das Evakuieren in Sekunden</translation>
+    </message>
+    <message>
+        <source>Folder with kubeadm&apos;s patches</source>
+        <translation>Ordner mit den Patches für kubeadm</translation>
+    </message>
+    <message>
+        <source>Checks of kubeadm to ignore</source>
+        <translation>Zu ignorierende Prüfungen von kubeadm</translation>
+    </message>
+    <message>
+        <source>ID of the dnf repository that excludes the packages</source>
+        <translation>ID der dnf-Paketquelle, die die Pakete ausschließt</translation>
+    </message>
+    <message>
+        <source>Name of the node in Kubernetes</source>
+        <translation>Name des Knotens in Kubernetes</translation>
+    </message>
+    <message>
+        <source>Addresses of the other nodes</source>
+        <translation>Adressen der anderen Knoten</translation>
+    </message>
+    <message>
+        <source>Folder with the certificates</source>
+        <translation>Ordner mit den Zertifikaten</translation>
+    </message>
+    <message>
+        <source>URL of the API server that the node asks</source>
+        <translation>URL des API-Servers, den der Knoten abfragt</translation>
+    </message>
+    <message>
+        <source>URL of the kubelet&apos;s API server</source>
+        <translation>URL des API-Servers für das Kubelet</translation>
+    </message>
+    <message>
+        <source>Port of the kubelet&apos;s health check (0 for none)</source>
+        <translation>Port der Zustandsprüfung des Kubelets (0 für keine)</translation>
+    </message>
+    <message>
+        <source>Health check of the controller manager</source>
+        <translation>Zustandsprüfung des Controller-Managers</translation>
+    </message>
+    <message>
+        <source>Health check of the scheduler</source>
+        <translation>Zustandsprüfung des Schedulers</translation>
+    </message>
+    <message>
+        <source>Where etcd runs (pod, service or elsewhere)</source>
+        <translation>Wo etcd läuft (pod, service oder elsewhere)</translation>
+    </message>
+    <message>
+        <source>Client URL of etcd</source>
+        <translation>Client-URL von etcd</translation>
+    </message>
+    <message>
+        <source>Restart the kubelet</source>
+        <translation>Das Kubelet neu starten</translation>
+    </message>
+    <message>
+        <source>The node can be drained</source>
+        <translation>Der Knoten lässt sich evakuieren</translation>
+    </message>
+    <message>
+        <source>Scale the workload up, relax its disruption budget, or move the pods yourself.</source>
+        <translation>Skalieren Sie den Workload hoch, lockern Sie sein Disruption Budget, oder verschieben Sie die Pods selbst.</translation>
+    </message>
+    <message>
+        <source>No client depends on one control plane</source>
+        <translation>Kein Client hängt von einer einzelnen Control Plane ab</translation>
+    </message>
+    <message>
+        <source>Put a load balancer in front of the API servers, or override this check to accept the interruption.</source>
+        <translation>Schalten Sie einen Load Balancer vor die API-Server, oder übergehen Sie diese Prüfung, um die Unterbrechung zu akzeptieren.</translation>
+    </message>
+    <message>
+        <source>Each static pod has one manifest</source>
+        <translation>Jeder statische Pod hat genau ein Manifest</translation>
+    </message>
+    <message>
+        <source>Move the copy out of /etc/kubernetes/manifests.</source>
+        <translation>Verschieben Sie die Kopie aus /etc/kubernetes/manifests.</translation>
+    </message>
+    <message>
+        <source>The kubelet accepts the configuration on disk</source>
+        <translation>Das Kubelet akzeptiert die gespeicherte Konfiguration</translation>
+    </message>
+    <message>
+        <source>Correct the kubelet&apos;s flags, or its configuration on the host and in the ConfigMap kubelet-config.</source>
+        <translation>Korrigieren Sie die Optionen des Kubelets oder seine Konfiguration auf dem Host und in der ConfigMap kubelet-config.</translation>
+    </message>
+    <message>
+        <source>The upgrade keeps the settings of the control plane</source>
+        <translation>Das Upgrade erhält die Einstellungen der Control Plane</translation>
+    </message>
+    <message>
+        <source>Add them to the ConfigMap kubeadm-config, or name a folder with patches in the setting patches.</source>
+        <translation>Tragen Sie sie in die ConfigMap kubeadm-config ein, oder nennen Sie in der Einstellung patches einen Ordner mit Patches.</translation>
+    </message>
+    <message>
+        <source>The upgrade keeps the settings of the kubelet</source>
+        <translation>Das Upgrade erhält die Einstellungen des Kubelets</translation>
+    </message>
+    <message>
+        <source>Add them to the ConfigMap kubelet-config, or name a folder with patches in the setting patches.</source>
+        <translation>Tragen Sie sie in die ConfigMap kubelet-config ein, oder nennen Sie in der Einstellung patches einen Ordner mit Patches.</translation>
+    </message>
+    <message>
+        <source>No client uses an API that the new version removes</source>
+        <translation>Kein Client nutzt eine API, die in der neuen Version entfällt</translation>
+    </message>
+    <message>
+        <source>Find the clients in the audit log, and update them. The record lasts until the API server restarts, so then override this check.</source>
+        <translation>Suchen Sie die Clients im Audit-Protokoll, und aktualisieren Sie sie. Der Eintrag bleibt bis zum Neustart des API-Servers bestehen; übergehen Sie diese Prüfung daher anschließend.</translation>
+    </message>
+    <message>
+        <source>etcd supports the upgrade that kubeadm would make</source>
+        <translation>etcd unterstützt das Upgrade, das kubeadm ausführen würde</translation>
+    </message>
+    <message>
+        <source>Set etcd.local.imageTag in the ConfigMap kubeadm-config to the newest release of etcd&apos;s present minor version.</source>
+        <translation>Setzen Sie etcd.local.imageTag in der ConfigMap kubeadm-config auf das neueste Release der aktuellen Minor-Version von etcd.</translation>
+    </message>
+    <message>
+        <source>kubeadm&apos;s test Job can run</source>
+        <translation>Der Test-Job von kubeadm kann laufen</translation>
+    </message>
+    <message>
+        <source>Correct the quota, policy or webhook that refuses pods in kube-system.</source>
+        <translation>Korrigieren Sie das Kontingent, die Richtlinie oder den Webhook, wodurch Pods in kube-system abgelehnt werden.</translation>
+    </message>
+    <message>
+        <source>Every kubelet can work with the new API server</source>
+        <translation>Jedes Kubelet ist mit dem neuen API-Server kompatibel</translation>
+    </message>
+    <message>
+        <source>Upgrade those nodes first.</source>
+        <translation>Aktualisieren Sie zuerst diese Knoten.</translation>
+    </message>
+    <message>
+        <source>The new kubelet supports the host</source>
+        <translation>Das neue Kubelet unterstützt den Host</translation>
+    </message>
+    <message>
+        <source>Upgrade the host first.</source>
+        <translation>Aktualisieren Sie zuerst den Host.</translation>
+    </message>
+    <message>
+        <source>Nodes that are not connected</source>
+        <translation>Nicht verbundene Knoten</translation>
+    </message>
+    <message>
+        <source>Add their hosts to the connection.</source>
+        <translation>Fügen Sie deren Hosts der Verbindung hinzu.</translation>
+    </message>
+    <message>
+        <source>Certificates that the upgrade does not renew</source>
+        <translation>Zertifikate, die das Upgrade nicht erneuert</translation>
+    </message>
+    <message>
+        <source>kubeadm can sign the certificates</source>
+        <translation>kubeadm kann die Zertifikate signieren</translation>
+    </message>
+    <message>
+        <source>Create requests with &quot;kubeadm certs generate-csr&quot;, and have your CA sign them. Then install them on one control plane at a time, and reboot it with Quorate.</source>
+        <translation>Erstellen Sie Anforderungen mit „kubeadm certs generate-csr“, und lassen Sie sie von Ihrer CA signieren. Installieren Sie die Zertifikate dann auf einer Control Plane nach der anderen, und starten Sie diese jeweils mit Quorate neu.</translation>
+    </message>
+    <message>
+        <source>No CA has expired</source>
+        <translation>Keine CA ist abgelaufen</translation>
+    </message>
+    <message>
+        <source>kubeadm does not renew a CA. Follow &quot;Manual Rotation of CA Certificates&quot; in the Kubernetes documentation.</source>
+        <translation>kubeadm erneuert keine CA. Folgen Sie „Manual Rotation of CA Certificates“ in der Kubernetes-Dokumentation.</translation>
+    </message>
+    <message>
+        <source>Kubernetes</source>
+        <translation>Kubernetes</translation>
+    </message>
+    <message>
+        <source>Control plane</source>
+        <translation>Control Plane</translation>
+    </message>
+    <message>
+        <source>Worker</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>API requests</source>
+        <translation>API-Anfragen</translation>
+    </message>
+    <message>
+        <source>Renew the expired certificates</source>
+        <translation>Die abgelaufenen Zertifikate erneuern</translation>
+    </message>
+    <message>
+        <source>kubeadm issues new ones on every control plane. The components then restart, one node at a time.</source>
+        <translation>kubeadm stellt auf jeder Control Plane neue aus. Danach starten die Komponenten Knoten für Knoten neu.</translation>
+    </message>
+    <message>
+        <source>Give the kubelet of {nodes} a new certificate</source>
+        <translation>Dem Kubelet von {nodes} ein neues Zertifikat geben</translation>
+    </message>
+    <message>
+        <source>On a control plane, run &quot;kubeadm kubeconfig user --org system:nodes --client-name system:node:NAME&quot;. Save the output as /etc/kubernetes/bootstrap-kubelet.conf on the worker, and restart its kubelet.</source>
+        <translation>Führen Sie auf einer Control Plane „kubeadm kubeconfig user --org system:nodes --client-name system:node:NAME“ aus. Speichern Sie die Ausgabe auf dem Worker als /etc/kubernetes/bootstrap-kubelet.conf, und starten Sie sein Kubelet neu.</translation>
+    </message>
+    <message>
+        <source>Connect the control planes as an etcd cluster too. It offers this repair.</source>
+        <translation>Verbinden Sie die Control Planes zusätzlich als etcd-Cluster. Dort wird diese Reparatur angeboten.</translation>
+    </message>
+    <message>
+        <source>Renew the certificates</source>
+        <translation>Die Zertifikate erneuern</translation>
+    </message>
+    <message>
+        <source>Pods move to other nodes within their disruption budgets. Clients of an API server that restarts have to reconnect.</source>
+        <translation>Pods wechseln im Rahmen ihrer Disruption Budgets auf andere Knoten. Clients eines neu startenden API-Servers müssen sich neu verbinden.</translation>
+    </message>
+    <message>
+        <source>The node is cordoned</source>
+        <translation>Der Knoten ist für neue Pods gesperrt</translation>
+    </message>
+    <message>
+        <source>Restart the kubelets, one node at a time</source>
+        <translation>Die Kubelets Knoten für Knoten neu starten</translation>
+    </message>
+    <message>
+        <source>Renew the certificates of Kubernetes</source>
+        <translation>Die Zertifikate von Kubernetes erneuern</translation>
+    </message>
+    <message>
+        <source>Pods keep running. Clients of an API server that restarts have to reconnect. Copies of admin.conf keep their old expiry date.</source>
+        <translation>Pods laufen weiter. Clients eines neu startenden API-Servers müssen sich neu verbinden. Kopien von admin.conf behalten ihr altes Ablaufdatum.</translation>
+    </message>
+    <message>
+        <source>The old certificates stay valid until they expire. Each host keeps a copy in /var/lib/quorate.</source>
+        <translation>Die alten Zertifikate bleiben bis zu ihrem Ablauf gültig. Jeder Host behält eine Kopie in /var/lib/quorate.</translation>
+    </message>
+    <message>
+        <source>Replace any expired certificates</source>
+        <translation>Abgelaufene Zertifikate ersetzen</translation>
+    </message>
+    <message>
+        <source>Renew, restart and verify</source>
+        <translation>Erneuern, neu starten und prüfen</translation>
+    </message>
+    <message>
+        <source>Upgrade Kubernetes</source>
+        <translation>Kubernetes aktualisieren</translation>
+    </message>
+    <message>
+        <source>There is no rollback, because Kubernetes does not support a downgrade. Repair and continue, or restore the etcd snapshot and the copies of /etc/kubernetes that this run saves.</source>
+        <translation>Es gibt kein Rollback, weil Kubernetes kein Downgrade unterstützt. Beheben Sie den Fehler und fahren Sie fort, oder stellen Sie den etcd-Snapshot und die Kopien von /etc/kubernetes wieder her, die dieser Lauf sichert.</translation>
+    </message>
+    <message>
+        <source>Pull the images</source>
+        <translation>Die Images herunterladen</translation>
+    </message>
+    <message>
+        <source>Try the flags on the new images</source>
+        <translation>Die Optionen mit den neuen Images testen</translation>
+    </message>
+    <message>
+        <source>Save a copy of /etc/kubernetes</source>
+        <translation>Eine Kopie von /etc/kubernetes sichern</translation>
+    </message>
+    <message>
+        <source>Run kubeadm&apos;s own checks</source>
+        <translation>Die Prüfungen von kubeadm ausführen</translation>
+    </message>
+    <message>
+        <source>Upgrade the control plane</source>
+        <translation>Die Control Plane aktualisieren</translation>
+    </message>
+    <message>
+        <source>Check that every API server is upgraded</source>
+        <translation>Prüfen, ob jeder API-Server aktualisiert ist</translation>
+    </message>
+    <message>
+        <source>Upgrade the kubelet</source>
+        <translation>Das Kubelet aktualisieren</translation>
+    </message>
+    <message>
+        <source>Upgrade the kubelet&apos;s configuration</source>
+        <translation>Die Konfiguration des Kubelets aktualisieren</translation>
+    </message>
+    <message>
+        <source>primary</source>
+        <translation>Primärserver</translation>
+    </message>
+    <message>
+        <source>replica in sync</source>
+        <translation>aktuelles Replikat</translation>
+    </message>
+    <message>
+        <source>{owner-ready} holds the leader lock, but Patroni has not demoted {nodes}. Writes that reach only {nodes} will be lost.</source>
+        <translation>{owner-ready} hält die Leader-Sperre, aber Patroni hat {nodes} nicht herabgestuft. Schreibvorgänge, die nur {nodes} erreichen, gehen verloren.</translation>
     </message>
 </context>
 <context>
@@ -29865,6 +30233,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Only %1 of them are listed.</source>
         <translation>Nur %1 davon werden aufgeführt.</translation>
     </message>
+    <message>
+        <source>limit %1</source>
+        <translation>Limit %1</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::MethodPage</name>
@@ -30422,10 +30794,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Ereignisse</translation>
     </message>
     <message>
-        <source>No events have been recorded yet.</source>
-        <translation>Es wurden noch keine Ereignisse aufgezeichnet.</translation>
-    </message>
-    <message>
         <source>Availability</source>
         <translation>Verfügbarkeit</translation>
     </message>
@@ -30875,6 +31243,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Method</source>
         <translation>Verfahren</translation>
     </message>
+    <message>
+        <source>Not verified</source>
+        <translation>Nicht verifiziert</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::PoolDialog</name>
@@ -30883,20 +31255,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Unbekannt</translation>
     </message>
     <message>
-        <source>Licences for %1</source>
-        <translation>Lizenzen für %1</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
     <message>
         <source>Save</source>
         <translation>Speichern</translation>
-    </message>
-    <message>
-        <source>Number of licences</source>
-        <translation>Lizenzanzahl</translation>
     </message>
     <message>
         <source>Type</source>
@@ -30927,10 +31291,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Gültig ab (%1)</translation>
     </message>
     <message>
-        <source>Editing a number also corrects past reports. If you bought or returned licences, add a change instead.</source>
-        <translation>Wenn Sie eine Zahl bearbeiten, korrigieren Sie auch frühere Berichte. Haben Sie Lizenzen gekauft oder zurückgegeben, fügen Sie stattdessen eine Änderung hinzu.</translation>
-    </message>
-    <message>
         <source>Add change</source>
         <translation>Änderung hinzufügen</translation>
     </message>
@@ -30955,12 +31315,28 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Zwei Zahlen gelten ab demselben Zeitpunkt. Ändern Sie ein Datum oder entfernen Sie eine Zahl.</translation>
     </message>
     <message>
-        <source>The number of licences will be unknown.</source>
-        <translation>Die Anzahl der Lizenzen ist danach unbekannt.</translation>
-    </message>
-    <message>
         <source>Licence ID</source>
         <translation>Lizenz-ID</translation>
+    </message>
+    <message>
+        <source>Limit for %1</source>
+        <translation>Limit für %1</translation>
+    </message>
+    <message>
+        <source>Limit</source>
+        <translation>Limit</translation>
+    </message>
+    <message>
+        <source>Editing a number also corrects past reports. If the limit has changed, add a change instead.</source>
+        <translation>Wenn Sie eine Zahl bearbeiten, korrigieren Sie auch frühere Berichte. Hat sich das Limit geändert, fügen Sie stattdessen eine Änderung hinzu.</translation>
+    </message>
+    <message>
+        <source>The limit will be unknown.</source>
+        <translation>Das Limit ist danach unbekannt.</translation>
+    </message>
+    <message>
+        <source>Quorate warns when usage reaches %1.</source>
+        <translation>Quorate warnt, sobald die Nutzung %1 erreicht.</translation>
     </message>
 </context>
 <context>
@@ -31668,8 +32044,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Aufräumen</translation>
     </message>
     <message>
-        <source>Slower than expected: %1 in this step</source>
-        <translation>Langsamer als erwartet: %1 in diesem Schritt</translation>
+        <source>Show output</source>
+        <translation>Ausgabe anzeigen</translation>
+    </message>
+    <message>
+        <source>The run waits until %1, and then asks you what to do.</source>
+        <translation>Der Lauf wartet bis %1 und fragt dann, wie es weitergehen soll.</translation>
     </message>
 </context>
 <context>
@@ -31705,6 +32085,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Node</source>
         <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Gaps mean no data</source>
+        <translation>Lücken bedeuten fehlende Daten</translation>
     </message>
 </context>
 <context>
@@ -32696,14 +33080,6 @@ SHA-256 %4</translation>
         <translation>Importieren…</translation>
     </message>
     <message>
-        <source>CSV</source>
-        <translation>CSV</translation>
-    </message>
-    <message>
-        <source>PDF</source>
-        <translation>PDF</translation>
-    </message>
-    <message>
         <source>All pools</source>
         <translation>Alle Pools</translation>
     </message>
@@ -32772,10 +33148,6 @@ SHA-256 %4</translation>
         <translation>Als Bericht speichern…</translation>
     </message>
     <message>
-        <source>Simulate licence count…</source>
-        <translation>Lizenzanzahl simulieren…</translation>
-    </message>
-    <message>
         <source>Shared database…</source>
         <translation>Gemeinsame Datenbank…</translation>
     </message>
@@ -32810,14 +33182,6 @@ SHA-256 %4</translation>
     <message>
         <source>Save</source>
         <translation>Speichern</translation>
-    </message>
-    <message>
-        <source>Simulate licence count</source>
-        <translation>Lizenzanzahl simulieren</translation>
-    </message>
-    <message>
-        <source>Number of licences (%1)</source>
-        <translation>Lizenzanzahl (%1)</translation>
     </message>
     <message>
         <source>Simulate</source>
@@ -32895,13 +33259,33 @@ SHA-256 %4</translation>
         <source>Reload data</source>
         <translation>Daten neu laden</translation>
     </message>
+    <message>
+        <source>Save PDF…</source>
+        <translation>PDF speichern…</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Mehr</translation>
+    </message>
+    <message>
+        <source>Save CSV</source>
+        <translation>CSV speichern</translation>
+    </message>
+    <message>
+        <source>Simulate a limit…</source>
+        <translation>Limit simulieren…</translation>
+    </message>
+    <message>
+        <source>Simulate a limit</source>
+        <translation>Limit simulieren</translation>
+    </message>
+    <message>
+        <source>Limit (%1)</source>
+        <translation>Limit (%1)</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::UsageTabs</name>
-    <message>
-        <source>Edit licences…</source>
-        <translation>Lizenzen bearbeiten…</translation>
-    </message>
     <message>
         <source>Denials</source>
         <translation>Ablehnungen</translation>
@@ -32939,10 +33323,6 @@ SHA-256 %4</translation>
         <translation>Ablehnungen stammen aus Clustern, Lizenzprotokollen und Tabellen mit einer Spalte für den Grund.</translation>
     </message>
     <message>
-        <source>No licences are in use.</source>
-        <translation>Es sind keine Lizenzen belegt.</translation>
-    </message>
-    <message>
         <source>Host connections</source>
         <translation>Hostverbindungen</translation>
     </message>
@@ -32975,8 +33355,16 @@ SHA-256 %4</translation>
         <translation>Nutzungsdaten löschen</translation>
     </message>
     <message>
-        <source>The pool&apos;s usage is unknown until you import its files again. Its number of licences is kept; a pool without one disappears from the list.</source>
-        <translation>Die Nutzung des Pools ist unbekannt, bis Sie seine Dateien erneut importieren. Die Anzahl seiner Lizenzen bleibt erhalten; ein Pool ohne diese Angabe verschwindet aus der Liste.</translation>
+        <source>Edit limit…</source>
+        <translation>Limit bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Nothing is in use.</source>
+        <translation>Derzeit gibt es keine Nutzung.</translation>
+    </message>
+    <message>
+        <source>The pool&apos;s usage is unknown until you import its files again. Its limit is kept; a pool without one disappears from the list.</source>
+        <translation>Die Nutzung des Pools ist unbekannt, bis Sie seine Dateien erneut importieren. Sein Limit bleibt erhalten; ein Pool ohne Limit verschwindet aus der Liste.</translation>
     </message>
 </context>
 <context>
@@ -33110,10 +33498,6 @@ SHA-256 %4</translation>
         <translation>Nutzung nach Wochentag und Uhrzeit</translation>
     </message>
     <message>
-        <source>No licences were in use.</source>
-        <translation>Es waren keine Lizenzen belegt.</translation>
-    </message>
-    <message>
         <source>%1 to %2</source>
         <translation>%1 bis %2</translation>
     </message>
@@ -33128,6 +33512,10 @@ SHA-256 %4</translation>
     <message>
         <source>%1 %2:00: average peak of %3</source>
         <translation>%1 %2:00 Uhr: mittlerer Spitzenwert %3</translation>
+    </message>
+    <message>
+        <source>Nothing was in use.</source>
+        <translation>Es gab keine Nutzung.</translation>
     </message>
 </context>
 <context>

@@ -29,7 +29,8 @@ int main(int argc, char** argv)
                                     QStringLiteral("CODE"), QStringLiteral("en"));
     const QCommandLineOption size(QStringLiteral("size"), QStringLiteral("Of the window"),
                                   QStringLiteral("WIDTHxHEIGHT"), QStringLiteral("1280x800"));
-    parser.addOptions({theme, out, only, spoken, size});
+    const QCommandLineOption scale(u"text-scale"_qs, u"1, 1.5 or 2"_qs, u"FACTOR"_qs, u"1"_qs);
+    parser.addOptions({theme, out, only, spoken, size, scale});
     parser.process(app);
     language::speak(parser.value(spoken));
 
@@ -43,6 +44,7 @@ int main(int argc, char** argv)
     const QStringList sides = parser.value(size).split(QLatin1Char('x'));
     options.size = QSize(sides.first().toInt(), sides.last().toInt());
     options.pixelRatio = app.devicePixelRatio();
+    options.textScale = parser.value(scale).toDouble();
     shown.setMode(options.mode);
     QDir().mkpath(parser.value(out));
     int failures = 0;

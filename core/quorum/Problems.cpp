@@ -148,7 +148,7 @@ void addOwners(const Evidence& evidence, const Assessment& a, Problems& list)
     }
     const AvailabilityRule* rule = ownerRule(evidence.snapshot->identity.rules);
     if (rule != nullptr && std::ranges::count(a.rules, *rule, &RuleCount::rule) > 0) {
-        judgeOwners(Text::tr("the role \"%1\"").arg(rule->role), leaders);
+        judgeOwners(Text::tr("the role \"%1\"").arg(Text::fromData(rule->role)), leaders);
     } else if (leaders.size() > 1) {
         list.push_back(
             {kTwoOwners, {}, Text::tr("%1 each claim to be the leader").arg(Text::list(leaders))});

@@ -100,7 +100,7 @@ RuleCount countRule(const Evidence& evidence, const std::vector<Judgement>& judg
 
 Text roleText(const RuleCount& count)
 {
-    return count.rule.role.isEmpty() ? Text::tr("Nodes") : Text(count.rule.role);
+    return count.rule.role.isEmpty() ? Text::tr("Nodes") : Text::fromData(count.rule.role);
 }
 
 Text marginText(int margin)

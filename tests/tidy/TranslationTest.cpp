@@ -112,6 +112,9 @@ QByteArray dataTexts()
         for (const auto& match : figure.globalMatch(definition->jq)) {
             texts << Text::fromData(match.captured(1));
         }
+        for (const AvailabilityRule& rule : definition->rules) {
+            texts << Text::fromData(rule.role);
+        }
         for (const systems::TaskSpec& task : definition->tasks) {
             texts << task.steps << task.warning << task.elsewhere;
         }

@@ -63,7 +63,7 @@ QString rolesText(const NodeRecord& record, bool isLeader, const AvailabilityRul
         roles.append(leaderWord(rules));
     }
     if (record.isReachable()) {
-        roles.append(self.roles);
+        std::ranges::transform(self.roles, std::back_inserter(roles), roleWord);
     }
     roles.removeDuplicates();
     return roles.join(QStringLiteral(", "));
@@ -199,7 +199,9 @@ std::vector<NodeColumn> identityColumns()
     columns.push_back({.info = {.id = QStringLiteral("role"), .title = QObject::tr("Role")},
                        .text = [](const NodeRow& row) { return row.role; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("version"), .title = QObject::tr("Version")},
+        {.info = {.id = QStringLiteral("version"),
+                  .title = QObject::tr("Version"),
+                  .isOptional = true},
          .text =
              [](const NodeRow& row) {
                  return row.version.isNull() ? QString() : row.version.toString();

@@ -107,7 +107,8 @@ std::vector<KeyValueItem> factsOf(const service::ClusterStatus& status, const No
                                                        : self.version.toString()});
     }
     QStringList roles =
-        (self.leader ? QStringList(leaderWord(status.identity.rules)) : QStringList()) + self.roles;
+        self.leader ? QStringList(leaderWord(status.identity.rules)) : QStringList();
+    std::ranges::transform(self.roles, std::back_inserter(roles), roleWord);
     roles.removeDuplicates();
     if (!roles.isEmpty() && record.isReachable()) {
         items.push_back({NodesPane::tr("Roles"), roles.join(QStringLiteral(", "))});

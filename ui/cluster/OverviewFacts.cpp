@@ -183,7 +183,7 @@ void addPackages(std::vector<AttentionItem>& items, const service::ClusterStatus
 
 QString roleText(const quorum::RuleCount& count)
 {
-    return count.rule.role.isEmpty() ? QObject::tr("Ready nodes") : count.rule.role;
+    return count.rule.role.isEmpty() ? QObject::tr("Ready nodes") : roleWord(count.rule.role);
 }
 
 QString ruleText(const quorum::RuleCount& count)
@@ -234,7 +234,7 @@ RingData ringOf(const service::ClusterStatus& status, const QString& selectedId)
              isMember.back() && !learner && kindOf(status.assessment.kinds, record.id).isVoter});
     }
     if (const AvailabilityRule* owner = ownerRule(status.identity.rules)) {
-        data.leaderRole = owner->role;
+        data.leaderRole = roleWord(owner->role);
     }
     if (!reportsPeers(*status.snapshot)) {
         return data;

@@ -189,7 +189,6 @@ QWidget* OverviewPane::makeBottomRow()
     auto* row = new AdaptiveRow(theme, 720, this);
     auto* eventCard = new Card(theme, tr("Events"), row);
     m_events = new EventList(theme, eventCard);
-    m_events->setEmptyText(tr("No events have been recorded yet."));
     eventCard->add(m_events, 1);
     row->add(makeAvailability(), 1);
     row->add(eventCard, 1);
@@ -296,9 +295,11 @@ void OverviewPane::refreshDetails(const service::ClusterStatus& status)
 void OverviewPane::refreshEvents()
 {
     if (cluster() != nullptr) {
-        m_events->setItems(eventsOf(m_context.activity.entries(),
-                                    service::outagesOf(m_context.timeline.incidents()),
-                                    cluster()->status()->identity.id, m_context.clock.now()));
+        const auto events = eventsOf(m_context.activity.entries(),
+                                     service::outagesOf(m_context.timeline.incidents()),
+                                     cluster()->status()->identity.id, m_context.clock.now());
+        m_events->setItems(events);
+        m_events->parentWidget()->setVisible(!events.empty());
     }
 }
 

@@ -3,6 +3,8 @@
 
 #include "core/base/Async.h"
 #include "core/procedure/Paths.h"
+#include "core/service/alert/IncidentStates.h"
+#include "core/service/alert/Timeline.h"
 #include "core/service/plan/UpgradeService.h"
 #include "core/service/run/RunService.h"
 
@@ -146,6 +148,13 @@ std::vector<AttentionItem> practiceSuggestions(const UiContext& context,
                              "one at a time.")
                      .arg(version),
                  QObject::tr("Review updates")}};
+    }
+    const auto isFailure = [&status](const store::Incident& each) {
+        return each.cluster == status->identity.id && each.to == service::states::kDown
+               && each.plannedBy.isEmpty();
+    };
+    if (std::ranges::any_of(context.timeline.incidents(), isFailure)) {
+        return {};
     }
     const QString& leader = status->assessment.leader->value;
     return {{QLatin1String("power:off:") + leader, Glyph::Info, Tone::Accent,

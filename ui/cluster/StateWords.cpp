@@ -92,10 +92,12 @@ bool reportsPeers(const ClusterSnapshot& snapshot)
               });
 }
 
+QString roleWord(const QString& role) { return Text::fromData(role).translated(); }
+
 QString leaderWord(const AvailabilityRules& rules)
 {
     const AvailabilityRule* owner = ownerRule(rules);
-    return owner != nullptr ? owner->role : QObject::tr("leader");
+    return owner != nullptr ? roleWord(owner->role) : QObject::tr("leader");
 }
 
 bool needsReconnect(const Error& error)

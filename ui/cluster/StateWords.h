@@ -35,6 +35,7 @@ struct StateMark {
 [[nodiscard]] bool reportsPeers(const ClusterSnapshot& snapshot);
 /// "leader", or the system's own word for it: "primary".
 [[nodiscard]] QString leaderWord(const AvailabilityRules& rules);
+[[nodiscard]] QString roleWord(const QString& role); ///< translated if a shipped system has it
 /// Whether the error lasts until the user reconnects a cluster over SSH.
 [[nodiscard]] bool needsReconnect(const Error& error);
 [[nodiscard]] StateMark markOf(Environment environment); ///< for the tag

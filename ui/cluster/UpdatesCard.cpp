@@ -22,7 +22,9 @@ UpdatesCard::UpdatesCard(const Theme& theme, const QString& title, QWidget* pare
     columns.push_back(
         {.info = {.id = QStringLiteral("note"), .title = tr("Note")},
          .text = [](const Row& row) { return kindText(row.update).translated(); },
-         .tone = [](const Row& row) { return row.update.isSecurity ? Tone::Warn : Tone::Plain; }});
+         .tone = [](const Row& row) { return row.update.isSecurity ? Tone::Warn : Tone::Plain; },
+         .glyph =
+             [](const Row& row) { return row.update.isSecurity ? Glyph::Triangle : Glyph::None; }});
     columns.push_back(
         {.info = {.id = QStringLiteral("hosts"), .title = tr("Hosts"), .stretch = true},
          .text = [](const Row& row) { return row.nodes.join(QStringLiteral(", ")); }});

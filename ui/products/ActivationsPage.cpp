@@ -132,6 +132,7 @@ QWidget* ActivationsPage::makeDifferences()
     m_differencesCard->add(m_differences);
     m_mend = new QPushButton(tr("Sync nodes…"), m_differencesCard);
     m_mend->setObjectName(QStringLiteral("mendButton"));
+    m_mend->setProperty("kind", QStringLiteral("primary"));
     m_differencesCard->content()->addWidget(m_mend, 0, Qt::AlignLeft);
     m_differencesCard->hide();
     return m_differencesCard;

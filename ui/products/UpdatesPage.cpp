@@ -49,6 +49,7 @@ std::vector<Column<HostUpdates>> hostUpdateColumns(const Clock& clock)
         {.info = {.id = QStringLiteral("reboot"), .title = UpdatesPage::tr("Reboot")},
          .text = [](const Row& row) { return product::rebootText(row).translated(); },
          .tone = [](const Row& row) { return row.needsReboot() ? Tone::Warn : Tone::Plain; },
+         .glyph = [](const Row& row) { return row.needsReboot() ? Glyph::Triangle : Glyph::None; },
          .toolTip = [](const Row& row) { return row.rebootReason.value_or(QString()); }});
     columns.push_back(
         {.info = {.id = QStringLiteral("product"), .title = UpdatesPage::tr("Product")},

@@ -7,6 +7,7 @@
 #include "core/service/plan/Patching.h"
 #include "ui/cluster/Practice.h"
 #include "ui/common/dialog/Dialogs.h"
+#include "ui/common/theme/Restyle.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
@@ -168,6 +169,13 @@ void OffersCard::showCluster(service::ClusterService* cluster, bool mayStart)
     }
     m_card->setTitle(hasRepositories ? tr("Available from the hosts' repositories")
                                      : tr("Available"));
+    const auto lacksIndex = [now](const HostUpdates& host) {
+        return !product::doubtAbout(host, now).isEmpty();
+    };
+    m_needsRefresh = hasRepositories && offers.empty()
+                     && std::ranges::any_of(m_context.updates->of(m_cluster), lacksIndex);
+    setStyleProperty(*m_refresh, "kind",
+                     m_needsRefresh ? QStringLiteral("primary") : QStringLiteral("link"));
     m_footer->setVisible(hasRepositories);
     m_refresh->setEnabled(!status->readOnly && !m_isRefreshing);
     m_rows->setEnabled(mayStart);
@@ -201,7 +209,7 @@ QWidget* OffersCard::makeRow(const UpgradeOffer& offer, bool isFirst)
     title->setWordWrap(true);
     detail->setWordWrap(true);
     detail->setVisible(!offer.detail.isEmpty());
-    grid->addWidget(title, 0, 0);
+    grid->addWidget(title, 0, 0, offer.detail.isEmpty() ? 2 : 1, 1);
     grid->addWidget(detail, 1, 0);
     if (!offer.tag.isEmpty()) {
         grid->addWidget(new TagLabel(theme, offer.tag.toUpper(), Tone::Warn, row), 0, 1, 2, 1);

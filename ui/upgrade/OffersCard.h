@@ -32,7 +32,7 @@ class OffersCard final : public QWidget {
 public:
     OffersCard(const UiContext& context, QWidget* parent);
     void showCluster(service::ClusterService* cluster, bool mayStart);
-    [[nodiscard]] bool hasOffers() const { return !m_offers.empty(); }
+    [[nodiscard]] bool hasPrimaryAction() const { return !m_offers.empty() || m_needsRefresh; }
 
 Q_SIGNALS:
     void chosen(const quorate::ui::UpgradeOffer& offer);
@@ -51,6 +51,7 @@ private:
     QWidget* m_footer;
     TextLabel* m_state;
     QPushButton* m_refresh = nullptr;
+    bool m_needsRefresh = false; ///< there is no offer, and an index is missing or old
     bool m_isRefreshing = false;
 };
 

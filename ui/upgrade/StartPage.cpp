@@ -276,7 +276,7 @@ void StartPage::refreshActions()
         {QStringLiteral("startWizardButton"),
          takesFiles ? tr("Upgrade from a file…") : tr("Maintain nodes…"),
          [this, takesFiles] { Q_EMIT takesFiles ? fileRequested() : wizardRequested(); },
-         m_offers->hasOffers() ? Beside : Primary, why, mayStart},
+         m_offers->hasPrimaryAction() ? Beside : Primary, why, mayStart},
         {QStringLiteral("preflightButton"),
          m_isChecking ? tr("Checking every node…") : tr("Run preflight checks"),
          [this] { runPreflight(); }, Beside,

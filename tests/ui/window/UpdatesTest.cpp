@@ -5,6 +5,7 @@
 #include "tests/fixtures/UnpatchedEtcd.h"
 #include "ui/common/table/TableView.h"
 #include "ui/products/ProductsPane.h"
+#include "ui/upgrade/OffersCard.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"
 
@@ -68,6 +69,18 @@ TEST_F(UpdatesWindow, OverviewLeadsFromAnAvailableVersionToItsUpgrade)
     EXPECT_TRUE(runs.started.empty());
     EXPECT_EQ(upgrades.asked.back().procedure, procedure);
     EXPECT_EQ(upgrades.asked.back().parameters.at(u"version"_qs), u"3.5.16-4");
+}
+
+TEST_F(UpdatesWindow, WithoutAPackageIndexRefreshIsTheMainButton)
+{
+    service::UpdateWatch watch(*clusters, upgrades, runs, clock);
+    watch.note(clusters->clusters().front(), UpdateSurvey(1));
+    UiContext watching = *context;
+    watching.updates = &watch;
+    OffersCard card(watching, nullptr);
+    card.showCluster(&clusters->at(0), true);
+    EXPECT_TRUE(card.hasPrimaryAction());
+    EXPECT_EQ(card.findChild<QWidget*>(u"refreshOffersButton"_qs)->property("kind"), u"primary"_qs);
 }
 
 TEST_F(UpdatesWindow, ChoosingNoHostDoesNotMeanAll)
