@@ -43,6 +43,11 @@ void noteProblems(const ClusterStatus& status, Causes& found)
         if (node != nullptr && node->isInClusterFile() && !node->attemptedAt) {
             continue; // it awaits its first poll
         }
+        if (const auto* voter = status.assessment.verdictOf(problem.node);
+            voter != nullptr && voter->reason == quorum::VoterReason::Stale && node != nullptr
+            && respondsReady(*node)) {
+            continue; // a late poll is no reason to repair it
+        }
         Cause& cause = noteCause(found, problem.id, problem.node, problem.text);
         cause.stopsClients |= problem.isOutage && problem.id != quorum::kNoOwner
                               && (node == nullptr || respondsReady(*node));

@@ -92,5 +92,20 @@ TEST(Trouble, DoesNotBlameANodeThatOnlySuffersFromTheCause)
         testing::AllOf(testing::HasSubstr("db-2"), testing::Not(testing::HasSubstr("db-3"))));
 }
 
+TEST(Trouble, ALatePollIsNoCauseForARepair)
+{
+    ClusterStatus status = statusWith(fixtures::proxyPair().identity, {Up, Up, Up});
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    if (auto& seen = snapshot->nodes.back().last) {
+        seen->observedAt -= std::chrono::minutes(5);
+    }
+    status.snapshot = snapshot;
+    status.assessment = quorum::assess(*snapshot, status.assessedAt);
+    ASSERT_EQ(std::ranges::count(status.assessment.service.problems, QString(quorum::kNotReady),
+                                 &quorum::Problem::id),
+              1);
+    EXPECT_FALSE(causesIn(status).contains(quorum::kNotReady));
+}
+
 } // namespace
 } // namespace quorate::service
