@@ -9,10 +9,12 @@ Usage: hosts-load.py DIR NAMESPACE SYSTEM HOSTS run|leader
 """
 import base64
 import ctypes
+import errno
 import http.client
 import json
 import os
 import signal
+import socket
 import ssl
 import sys
 import threading
@@ -21,6 +23,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 VIRTUAL_ADDRESS = "10.78.0.100"
+API_BALANCER = "10.78.0.1"
 TIMEOUT = 4  # seconds; long enough that a busy machine does not look like an outage
 # etcd may drop a write as it recovers, so the longest pause can exceed the outage by this many seconds.
 ETCD_WRITE_TIMEOUT = float(os.environ.get("QUORATE_ETCD_WRITE_TIMEOUT", "1"))
@@ -36,7 +39,7 @@ def fetch(where, port, path, body=None, timeout=TIMEOUT, tls=None, headers=None)
     try:
         connection.request("GET" if body is None else "POST", path, None if body is None else json.dumps(body), headers or {})
         response = connection.getresponse()
-        if response.status != 200:
+        if response.status not in (200, 201):
             raise OSError(f"HTTP status {response.status}")
         return response.read()
     finally:
@@ -210,6 +213,53 @@ class Galera(System):
         return list(up), [], {} if up else {"no node had the quorum": 0}
 
 
+class Kubeadm(System):
+    """The hosts are the control planes. DIR/api-client holds ca.crt and client.pem."""
+
+    def __init__(self, namespace: str, count: int) -> None:
+        super().__init__(namespace, count)
+        self.etcd = Etcd(namespace, count)
+        files = Path(sys.argv[1], "api-client")
+        self.tls = ssl.create_default_context(cafile=files / "ca.crt")
+        self.tls.load_cert_chain(files / "client.pem")
+
+    def call(self, path: str, body: dict | None = None, timeout: float = 1) -> dict:
+        return json.loads(fetch(API_BALANCER, 6443, path, body, timeout, self.tls, {"Content-Type": "application/json"}))
+
+    def write(self, host: int, number: int) -> None:
+        time.sleep(0.2)  # every API server caches each object
+        self.call("/api/v1/namespaces/default/configmaps", {"metadata": {"name": f"{self.run}-{number}", "labels": {"run": self.run}}})
+
+    def stored(self) -> set[int]:
+        found = self.call(f"/api/v1/namespaces/default/configmaps?labelSelector=run={self.run}", timeout=30)
+        return {int(item["metadata"]["name"].split("-")[1]) for item in found["items"]}
+
+    @staticmethod
+    def is_on(where: str) -> bool:
+        """A running host refuses the connection. The API would report the pods of a lost one as ready for most of a minute."""
+        with socket.socket() as connection:
+            connection.settimeout(TIMEOUT)
+            return connection.connect_ex((where, 1)) == errno.ECONNREFUSED
+
+    def broken_budgets(self) -> dict[str, float]:
+        broken: dict[str, float] = {}
+        for budget in self.call("/apis/policy/v1/poddisruptionbudgets")["items"]:
+            labels = ",".join(f"{key}={value}" for key, value in budget["spec"]["selector"]["matchLabels"].items())
+            pods = self.call(f"/api/v1/namespaces/{budget['metadata']['namespace']}/pods?labelSelector={labels}")["items"]
+            running = [pod for pod in pods if "deletionTimestamp" not in pod["metadata"]
+                       and any((each["type"], each["status"]) == ("Ready", "True") for each in pod["status"].get("conditions", []))
+                       and self.is_on(pod["status"]["hostIP"])]
+            if len(running) < budget["status"]["desiredHealthy"]:
+                broken[f"{budget['metadata']['name']} fell below its disruption budget"] = 0
+        return broken
+
+    def sample(self) -> tuple[list[int], list[int], dict[str, float]]:
+        time.sleep(0.2)
+        up, leaders, violations = self.etcd.sample()
+        broken = attempt(self.broken_budgets)
+        return up, leaders, violations | ({"the budgets could not be read": 30} if broken is None else broken)
+
+
 class Load:
     def __init__(self, system, folder):
         self.system = system
@@ -247,6 +297,8 @@ class Load:
         while not self.stop.wait(0.2):
             now = time.monotonic()
             up, leaders, violations = self.system.sample()
+            for text in violations.keys() - since.keys():
+                print(time.strftime("%T"), text, flush=True)
             since = {text: since.get(text, now) for text in violations}
             self.violations |= {text for text, tolerated in violations.items() if now - since[text] >= tolerated}
             self.departures += [host for host in before[0] if host not in up]
@@ -281,7 +333,7 @@ class Load:
 
 def main():
     folder, namespace, name, count, verb = sys.argv[1:]
-    system = {"etcd": Etcd, "galera": Galera, "keepalived": Keepalived, "patroni": Patroni}[name](namespace, int(count))
+    system = {"etcd": Etcd, "galera": Galera, "keepalived": Keepalived, "kubeadm": Kubeadm, "patroni": Patroni}[name](namespace, int(count))
     if verb == "run":
         Load(system, Path(folder)).run()
         return

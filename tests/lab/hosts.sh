@@ -12,6 +12,8 @@ source "$here/lib/host-image.sh"
 source "$here/lib/host-machine.sh"
 source "$here/lib/host-systems.sh"
 source "$here/lib/host-hardened.sh"
+source "$here/lib/kubeadm-files.sh"
+source "$here/lib/kubeadm-cluster.sh"
 
 usage() {
   cat <<'HELP'
@@ -19,6 +21,7 @@ Preparation (root on Debian 12; the results are cached in $QUORATE_LAB_CACHE, by
   QUORATE_LAB_PROFILE              selects the hosts for build, download and up: debian-12 (the default) or newest
   hosts.sh check                   succeed if this machine can run a lab; otherwise print the reason
   hosts.sh build                   build the hosts' root file system and download the packages (2 minutes, once)
+  hosts.sh build-kubeadm           pack conda-forge's Kubernetes as debs and images (needs micromamba; `setup DIR kubeadm` does this)
   hosts.sh packages SET            print the paths of a set of packages, the main one first:
                                    etcd (3.5), etcd-old (3.4), haproxy, haproxy-old, patroni (4), tcsh
   hosts.sh download PACKAGE…       print the paths of other Debian packages and their dependencies (NAME, NAME=oldest, NAME/trixie, NAME/sid)
@@ -28,6 +31,7 @@ A lab (DIR holds its disks, its SSH key and DIR/ssh_config)
                   [--spare N]      boot N more hosts, which setup, repository and load ignore
   QUORATE_LAB_DISK                 for up: a size such as 1G. The disks are then in memory, can be filled, and are lost at down.
   hosts.sh setup DIR SYSTEM        configure, enable and start etcd, galera, keepalived (2 hosts) or patroni; wait until healthy
+  hosts.sh setup DIR kubeadm [NAME]   the same for Kubernetes: three control planes, then workers, as the nodes NAME-1 … (default: host)
   hosts.sh setup DIR ID [ARG…]     the same for the stand-in in stand-ins/ID; its setup.sh describes the arguments
   hosts.sh in DIR COMMAND…         run a program of this machine on the lab's network; no other can reach the hosts
   hosts.sh run DIR I COMMAND…      run a command on host I as root, without SSH
@@ -62,7 +66,7 @@ main() {
   select_profile "${QUORATE_LAB_PROFILE:-debian-12}"
   case $verb in
     help | -h | --help) usage ;;
-    check | build | packages | download) "verb_$verb" "$@" ;;
+    check | build | build-kubeadm | packages | download) "verb_$verb" "$@" ;;
     up | down | setup | in | run | put | install | old-etcd | harden | repository | off | on | cut | unplug | mend | load | verdict | leader | machine | boot)
       (($# > 0)) || die "$verb needs the lab's folder"
       dir=$(readlink -m "$1")

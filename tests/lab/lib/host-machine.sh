@@ -220,12 +220,13 @@ NETWORK
     make_disk "$i"
     power_on "$i"
   done
+  [[ ${system:-} != kubeadm ]] || start_api_balancer
   for i in $(all_hosts); do await_boot "$i"; done
 }
 
 verb_down() {
   local i name
-  for name in load.pid reaper; do
+  for name in load.pid balancer.pid reaper; do
     ! is_ours "$dir/$name" || kill -9 -- "-$(<"$dir/$name")" 2>/dev/null || true
     rm -f "$dir/$name"
   done

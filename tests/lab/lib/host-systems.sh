@@ -207,7 +207,7 @@ issue_certificate() { # host folder
 # A product that cannot be installed here has a folder in stand-ins, whose setup.sh defines setup_stand_in.
 verb_setup() { # system arguments…
   stand_in=$here/stand-ins/${1:-}
-  if [[ ${1:-} =~ ^(etcd|galera|keepalived|patroni)$ ]]; then
+  if [[ ${1:-} =~ ^(etcd|galera|keepalived|kubeadm|patroni)$ ]]; then
     remember system "$1"
     "setup_$1" "${@:2}"
   elif [[ -f $stand_in/setup.sh ]]; then
@@ -217,7 +217,7 @@ verb_setup() { # system arguments…
     source "$stand_in/setup.sh"
     setup_stand_in "${@:2}"
   else
-    die "the system must be etcd, galera, keepalived, patroni or a folder in $here/stand-ins"
+    die "the system must be etcd, galera, keepalived, kubeadm, patroni or a folder in $here/stand-ins"
   fi
 }
 
@@ -226,12 +226,16 @@ add_repository() { # host files…
   echo 'deb [trusted=yes] file:/srv/repository ./' | write_file "$1" /etc/apt/sources.list
 }
 
-verb_repository() { # files…
+index_debs() { # files…
   local file
   for file; do
     dpkg-deb --field "$file"
     printf 'Filename: ./%s\nSize: %s\nSHA256: %s\n\n' "${file##*/}" "$(stat -c %s "$file")" "$(sha256sum <"$file" | cut -c 1-64)"
-  done >"$dir/Packages"
+  done
+}
+
+verb_repository() { # files…
+  index_debs "$@" >"$dir/Packages"
   on_all_hosts add_repository "$@"
 }
 
