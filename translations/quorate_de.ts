@@ -32317,8 +32317,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>SSH-Konfiguration auswählen</translation>
     </message>
     <message>
-        <source>Quorate signs in over SSH and finds etcd, Patroni, keepalived, Galera or your own system, with its settings and members.</source>
-        <translation>Quorate meldet sich über SSH an und findet etcd, Patroni, keepalived, Galera oder Ihr eigenes System samt Einstellungen und Mitgliedern.</translation>
+        <source>Quorate signs in over SSH and finds etcd, Patroni, keepalived, Galera, kubeadm or your own system, with its settings and members.</source>
+        <translation>Quorate meldet sich über SSH an und findet etcd, Patroni, keepalived, Galera, kubeadm oder Ihr eigenes System samt Einstellungen und Mitgliedern.</translation>
     </message>
     <message>
         <source>Choose a product…</source>

@@ -54,6 +54,8 @@ HostUpdates parseHostUpdates(const NodeId& node, const QString& output, bool has
             host.installed[value.section(u' ', 0, 0)] = value.section(u' ', 1, 1);
         } else if (key == u"component") {
             host.packages.push_back(hostPackageFrom(value));
+        } else if (key == u"tie" && !host.packages.empty()) {
+            host.packages.back().ties.append(value.left(kUpdateFactMax));
         } else if (key == u"unclassified") {
             host.unclassified.append(value.left(kUpdateFactMax));
         } else if (!states.contains(key)) {

@@ -43,6 +43,7 @@ struct HostPackage {
     QString installed{};
     QStringList offered{}; ///< by the host's repositories
     Text problem{};        ///< why no repository can upgrade it; empty: one can
+    QStringList ties{};    ///< "FILE:LINE" of each repository whose URL has the installed series
     bool operator==(const HostPackage&) const = default;
 };
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/product/VersionOffers.h"
 
+#include "core/base/VisibleText.h"
+
 #include <algorithm>
 
 namespace quorate::product {
@@ -27,6 +29,7 @@ void fillOffer(VersionOffer& offer, const PackagesByHost& hosts)
             offer.problem = Text::layout("%1: %2").arg(node, own.problem);
         }
         if (!own.installed.isEmpty()) {
+            offer.ties[node] = own.ties;
             offer.package = own.name;
             offer.format = own.format;
             offer.installed.append(own.installed);
@@ -77,6 +80,34 @@ Error notAvailable(const VersionOffer& offer, const Text& why)
             ? Text::tr("No version above %1 is available on all hosts. Check their repositories")
                   .arg(offer.installed.first())
             : Text::tr("Choose one of these: %1").arg(offer.available.join(QStringLiteral(", "))));
+}
+
+/// Some products have a repository for each series. Empty `nodes` stands for all.
+Error notInRepository(const VersionOffer& offer, const QString& wanted, const QStringList& nodes,
+                      const Text& why)
+{
+    std::map<QString, QStringList> hostsByLine;
+    for (const auto& [node, lines] : offer.ties) {
+        for (const QString& line :
+             nodes.isEmpty() || nodes.contains(node) ? lines : QStringList()) {
+            hostsByLine[line].append(node);
+        }
+    }
+    TextList places;
+    for (const auto& [line, hosts] : hostsByLine) {
+        places.append(Text::tr("line %1 of %2 on %3")
+                          .arg(visibleText(line.section(u':', -1)),
+                               visibleText(line.section(u':', 0, -2)), Text::list(hosts)));
+    }
+    const QString from = seriesOf(offer.installed.first(), 2);
+    const QString to = seriesOf(wanted, 2);
+    Error error = notAvailable(offer, why);
+    if (!places.isEmpty() && from != to && bestMatch(offer.available, to).isEmpty()) {
+        error.cure =
+            Text::tr("Each series has its own repository. Change %1 to %2 in %3, then try again")
+                .arg(from, to, Text::join(places, "; "));
+    }
+    return error;
 }
 
 } // namespace
@@ -139,8 +170,9 @@ Result<QString> chooseVersion(const VersionOffer& offer, const QString& wanted)
     }
     for (const auto& [version, nodes] : offer.lacking) {
         if (!bestMatch({version}, prefix).isEmpty()) {
-            return fail(notAvailable(offer, Text::tr("The repositories of %1 do not offer %2 %3")
-                                                .arg(Text::list(nodes), offer.package, version)));
+            return fail(notInRepository(offer, prefix, nodes,
+                                        Text::tr("The repositories of %1 do not offer %2 %3")
+                                            .arg(Text::list(nodes), offer.package, version)));
         }
     }
     if (wanted == kLatest || !bestMatch({newest}, prefix).isEmpty()) {
@@ -153,8 +185,9 @@ Result<QString> chooseVersion(const VersionOffer& offer, const QString& wanted)
             Text::tr(
                 "Choose a newer package. To go back, roll back the run that upgraded the cluster"));
     }
-    return fail(notAvailable(
-        offer, Text::tr("No host's repositories offer %1 %2").arg(offer.package, wanted)));
+    return fail(
+        notInRepository(offer, prefix, {},
+                        Text::tr("No host's repositories offer %1 %2").arg(offer.package, wanted)));
 }
 
 } // namespace quorate::product

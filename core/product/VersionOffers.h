@@ -16,8 +16,9 @@ struct VersionOffer {
     QStringList installed{}; ///< oldest first, as in the other lists
     QStringList available{}; ///< every host can get them; they upgrade one, and downgrade none
     std::map<QString, QStringList>
-        lacking{};  ///< newer versions, and the hosts that cannot get them
-    Text problem{}; ///< why nothing is known; empty: the lists hold
+        lacking{};                         ///< newer versions, and the hosts that cannot get them
+    Text problem{};                        ///< why nothing is known; empty: the lists hold
+    std::map<QString, QStringList> ties{}; ///< HostPackage::ties of each host
 
     /// The newest available version of the installed series; may be empty.
     [[nodiscard]] QString latest() const;

@@ -56,7 +56,14 @@ struct HostCheck {
     QStringList before{};
     QStringList after{};
     Severity severity = Severity::Error;
+    QString hostKind{}; ///< if set, any ready node of this kind runs it for the node
 };
+
+/// The kind in a `host` of the form "any KIND"; otherwise empty.
+[[nodiscard]] inline QString kindInHost(const QString& host)
+{
+    return host.startsWith(u"any ") ? host.section(u' ', 1) : QString();
+}
 
 /// One read-only request to the service, as a client would make it.
 struct ClientProbe {
@@ -166,6 +173,7 @@ struct Definition : procedure::SystemActions {
     std::vector<HostCheck> preflight{};
     ClientProbe probe{};
     std::map<QString, Text> destroys{}; ///< by action: the data that it destroys, as a sentence
+    QStringList draining{}; ///< the actions for which a node is drained even outside a procedure
     std::map<QString, QStringList> repairs{}; ///< by action: the checks that do not block it
     QStringList transientKinds{};             ///< those that are never stored, such as learner
     std::vector<Remedy> recovery{};           ///< least destructive first

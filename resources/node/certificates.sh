@@ -12,9 +12,9 @@ q_certificate_blocks() {
     END { if (!ended || begun != ended) exit 4 }'
 }
 
-q_file_certificates() { # FILE
+q_file_certificates() { # FILE, in PEM or a kubeconfig
   [ -f "$1" ] && [ -r "$1" ] || return 3
-  q_certificate_blocks <"$1"
+  q_certificate_blocks <"$1" || sed -n 's/^ *client-certificate-data: *//p' "$1" | head -n 1 | base64 -d 2>/dev/null | q_certificate_blocks
 }
 
 # A server shows its certificate before it asks for ours.

@@ -8,6 +8,25 @@ etcd_snapshot_intact() {
     die "The file is damaged or is no etcd snapshot: the SHA-256 at its end does not match."
 }
 
+# FILE. etcdctl may run as another user, so it starts in an open folder inside a closed one.
+etcd_snapshot_with_etcdctl() (
+  closed=$(mktemp -d "$1.XXXXXX")
+  trap 'rm -rf "$closed"' EXIT
+  mkdir -m 777 "$closed/open" && cd "$closed/open" && etcd_ctl snapshot save db && mv db .. && [ ! -L ../db ] && mv ../db "$1"
+)
+
+etcd_snapshot_from_gateway() (
+  umask 077
+  etcd_http /v3/maintenance/snapshot -f -m 0 -d '{}' | awk -F '"' '{ for (i = 2; i < NF; i++) if ($i == "blob") print $(i + 2) }' | base64 -d >"$1"
+  (etcd_snapshot_intact "$1") 2>/dev/null ||
+    die "etcd's JSON gateway sent no complete snapshot, and etcdctl does not work: $(etcd_ctl endpoint status 2>&1 | tail -n 1)"
+)
+
+# FILE
+etcd_snapshot_save() {
+  if has_etcdctl; then etcd_snapshot_with_etcdctl "$1"; else etcd_snapshot_from_gateway "$1"; fi && etcd_snapshot_intact "$1"
+}
+
 # FILE. A copy of a member's database has no SHA-256. It consists of whole pages, and starts with bbolt's signature.
 etcd_is_database() {
   [ $(($(wc -c <"$1") % 512)) = 0 ] && [ "$(od -An -j 16 -N 4 -tx1 <"$1" | tr -d ' \n')" = edda0ced ]

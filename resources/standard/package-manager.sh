@@ -77,7 +77,7 @@ apt_keep_holds() (
 dnf_run() { package_wait && with_proxy dnf -y --setopt='*.skip_if_unavailable=0' "$@"; }
 
 # Prints the options with which dnf upgrades a product that the operator has locked against ordinary updates.
-dnf_unlocked() { echo --setopt=disable_excludes=main --disableplugin=versionlock; }
+dnf_unlocked() { echo "--setopt=disable_excludes=main${dnf_repository:+,$dnf_repository}" --disableplugin=versionlock; }
 
 # 102 means that a reboot is needed.
 zypper_run() { package_wait && { with_proxy env ZYPP_LOCK_TIMEOUT="${lock_seconds:-300}" zypper -n "$@" || [ $? = 102 ]; }; }

@@ -39,6 +39,14 @@ list_versions() (
     printf '%s\n' "$offered" | awk -v name="$name" '$1 == name { sub(/^0:/, "", $2); printf " %s", $2 }'
   } 2>&1); then mark=''; else mark='- '; fi
   printf 'component=%s %s%s\n' "$1" "$mark" "$(printf '%s\n' "$line" | tail -n 1)"
+  [ -n "$mark" ] || repository_ties "$(printf '%s\n' "$line" | tail -n 1 | cut -d ' ' -f 3)"
+)
+
+# VERSION. Prints tie=FILE:LINE for each repository URL with its series. The URL itself may contain a password.
+repository_ties() (
+  series=$(printf '%s\n' "${1#*:}" | sed -n 's/^\([0-9]*\)\.\([0-9]*\).*/\1\\.\2/p' | grep .) || exit 0
+  grep -HnsE "^[^#]*:/[^ #]*/v?$series/" /etc/apt/sources.list /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources \
+    /etc/yum.repos.d/*.repo /etc/zypp/repos.d/*.repo | cut -d : -f 1,2 | sed 's/^/tie=/'
 )
 
 # VERSION NAME… The updates that bring these packages and their families to that version, with what they depend on.

@@ -21,6 +21,9 @@ function(quorate_host_tests script)
     if(script STREQUAL mss) # its stand-in needs the Kubernetes of the other lab
       set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED lab)
     endif()
+    if(name MATCHES kubeadm) # kubeadm alone needs three minutes for each control plane
+      set_tests_properties(${name} PROPERTIES TIMEOUT 2400)
+    endif()
     file(APPEND ${quorate_test_list} "${name} integration quoratectl\n")
   endforeach()
 endfunction()

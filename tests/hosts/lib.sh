@@ -17,7 +17,7 @@ read -r profile stabilisation < <(awk -v name="hosts_$(basename "$0" .sh)_${2:-}
   END { print profile ? profile : "debian-12", when == "daily" ? "10 s" : "1 s" }' "$source_dir/tests/lab/schedule.txt")
 readonly profile=${QUORATE_LAB_PROFILE:-$profile}
 export QUORATE_LAB_PROFILE=$profile
-readonly patience=180 # seconds; generous, because the tests share the machine with others
+patience=180 # seconds; generous, because the tests share the machine with others
 stabilisation=${QUORATE_TEST_STABILISATION:-$stabilisation} # in seconds; a case that acts during this time sets $stabilisation_window
 # shellcheck disable=SC2034 # the cases use it
 readonly stabilisation_window='10 s'
@@ -89,6 +89,14 @@ start_lab() { # hosts [system [arguments…]]
 # The first line of a case that upgrades from Debian 12's Patroni, PostgreSQL, MariaDB or HAProxy.
 needs_old_versions() {
   [[ $profile == debian-12 ]] || fail "this case needs Debian 12's old versions, which the host profile $profile does not have"
+}
+
+# Debian does not have it, so even a build server may skip such a case.
+needs_kubeadm() {
+  local reason
+  reason=$("$lab_script" build-kubeadm 2>&1) && return
+  [[ $reason == *conda-forge* ]] || fail "$reason"
+  skip "${reason##*lab: }"
 }
 
 postgresql_programs() { on 1 'ls -d /usr/lib/postgresql/*/bin'; }

@@ -72,8 +72,8 @@ class Subject:
     def run(self, fault=None, launcher=(), basic=":"):
         """Returns the exit status and the last line of a run as resources/node/inspect.sh makes it."""
         with tempfile.TemporaryDirectory(dir="/run", prefix="quorate-") as folder:
-            runner = (". standard/unknown.sh; . node/inspect.sh; cd /; q_script=$1 q_folder=$2 q_number=0 q_seconds=60; "
-                      f"q_broken=$({basic} 2>&1); q_run_check")
+            runner = (". standard/unknown.sh; . node/inspect.sh; cd /; q_folder=$2 q_seconds=60; "
+                      f'q_broken=$({basic} 2>&1); q_run_check 0 "$1"')
             done = subprocess.run([*launcher, "sh", "-c", runner, "sh", self.script, folder], stdin=subprocess.DEVNULL,
                                   stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace", check=False,
                                   preexec_fn=(lambda: inject(*fault)) if fault else None)

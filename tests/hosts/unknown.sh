@@ -78,6 +78,13 @@ case_keepalived() {
   try_keepalived
 }
 
+case_kubeadm() {
+  needs_kubeadm
+  start_lab 3 kubeadm
+  prepare_subjects kubeadm 1
+  try_subjects kubeadm --set '*' target_version=1.34.3 --set '*/configuration' target_version=
+}
+
 case_key_manager() {
   start_lab 3 key-manager second-sshd
   prepare_subjects key-manager 3 --setting second-ssh-port=2222

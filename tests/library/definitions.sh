@@ -43,6 +43,41 @@ STAND_INS
   equal "$(echo parts/* enabled/*)" 'parts/a.cfg parts/notes enabled/shop'
 }
 
+# The lab has only etcd 3.5, and Kubernetes up to 1.34.
+test_kubeadm_etcd_steps() {
+  use_definition kubeadm <<'STAND_INS'
+etcd_field() { echo "$running"; }
+cluster_setting() { echo "$tag"; }
+with_next_kubeadm() { :; }
+STAND_INS
+  etcd_place=pod target_version=1.34.3
+  for step in 3.5.21:3.5.24-0 3.5.32: 3.6.5:3.5.21-0 3.4.13:v3.5.0 3.6.11:3.7.0-0; do
+    running=${step%:*} tag=${step#*:}
+    succeeds check_etcd_step
+  done
+  for step in 3.5.21: 3.5.9:3.6.5-0 3.4.13: 3.6.5:3.7.0-0; do
+    running=${step%:*} tag=${step#*:}
+    refuses "would take etcd from $running" check_etcd_step
+  done
+  tag=latest
+  refuses 'does not tell the version' check_etcd_step
+}
+
+test_kubeadm_platform() {
+  use_definition kubeadm <<'STAND_INS'
+stat() { echo "$cgroups"; }
+own_node() { echo '{"containerRuntimeVersion":"containerd://1.7.24"}'; }
+STAND_INS
+  cgroups=tmpfs target_version=1.34.3
+  succeeds check_platform
+  target_version=1.35.0
+  refuses 'cgroup v1' check_platform
+  cgroups=cgroup2fs
+  succeeds check_platform
+  target_version=1.38.0
+  refuses 'containerd 2' check_platform
+}
+
 test_citus_group() {
   use_definition patroni <<'STAND_INS'
 process_find() { echo $$; }

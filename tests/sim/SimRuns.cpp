@@ -149,6 +149,29 @@ void satisfy(const std::vector<procedure::Block>& blocks, NodeSelf& self, Variab
     }
 }
 
+/// For a system whose first rule counts no ordinary member. Nodes beyond the third do not vote.
+NodeKinds kindsFor(const systems::Definition& system, const std::vector<NodeId>& nodes)
+{
+    NodeKinds kinds;
+    for (const NodeId& node : system.rules.front().counts({}) ? std::vector<NodeId>() : nodes) {
+        const bool votes = kinds.size() < 3;
+        for (const auto& [id, kind] : system.kinds) {
+            if (id != kOrdinaryKind && kind.isVoter == votes) {
+                kinds[node] = {id, votes, kind.isUpgraded};
+            }
+        }
+    }
+    return kinds;
+}
+
+int usualSizeOf(const AvailabilityRules& rules)
+{
+    if (rules.size() == 1 && ownerRule(rules) != nullptr) {
+        return 2;
+    }
+    return rules.front().counts({}) ? 3 : 4;
+}
+
 enum class Down { None, One, All };
 
 Result<procedure::Plan> planOfSystem(const systems::Definition& system,
@@ -156,13 +179,14 @@ Result<procedure::Plan> planOfSystem(const systems::Definition& system,
                                      Down down = Down::None, const OnPlanned& onPlanned = {})
 {
     const procedure::Requirements& needs = each.requirements;
-    const int usual = system.rules.size() == 1 && ownerRule(system.rules) != nullptr ? 2 : 3;
+    const int usual = usualSizeOf(system.rules);
     procedure::Plan like = cmPlan(std::min(std::max(nodes.value_or(usual), needs.nodesMin),
                                            needs.nodesMax.value_or(kNodesMax)));
     like.cluster.system = each.system;
     like.cluster.platform = each.platform;
     like.cluster.rules = system.rules;
     like.cluster.definitionSha256 = system.sha256;
+    like.kinds = kindsFor(system, {like.order.rbegin(), like.order.rend()});
     const auto versions = versionsFor(each);
     for (auto& [node, version] : like.sourceVersions) {
         version = versions.first;

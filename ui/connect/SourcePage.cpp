@@ -87,7 +87,8 @@ void SourcePage::addHost()
     form->addRow(tr("SSH configuration"),
                  makeFileRow(m_context, m_config, QStringLiteral("discoverConfigButton"),
                              tr("Choose an SSH configuration")));
-    addText(tr("Quorate signs in over SSH and finds etcd, Patroni, keepalived, Galera or your own "
+    addText(tr("Quorate signs in over SSH and finds etcd, Patroni, keepalived, Galera, kubeadm or "
+               "your own "
                "system, with its settings and members."));
     m_column->addSpacing(m_context.theme.px(12));
 }

@@ -51,6 +51,23 @@ std::vector<NodeDoor> doorsFor(const Hosts& hosts)
     return doors;
 }
 
+/// What the operator gave to "node drain" takes the place of the settings of the same names.
+void addDrainOptions(const act::Drain& drain, Variables& variables)
+{
+    if (drain.unmanagedToo) {
+        variables[QStringLiteral("unmanaged_too")] = QStringLiteral("true");
+    }
+    if (drain.localDataToo) {
+        variables[QStringLiteral("local_data_too")] = QStringLiteral("true");
+    }
+    if (drain.graceSeconds) {
+        variables[QStringLiteral("grace_seconds")] = QString::number(*drain.graceSeconds);
+    }
+    if (drain.limitSeconds > 0) {
+        variables[QStringLiteral("drain_seconds")] = QString::number(drain.limitSeconds);
+    }
+}
+
 class DescribedPlatform final : public Platform {
 public:
     DescribedPlatform(const PlatformRequest& request, Connections& connections)
@@ -257,6 +274,9 @@ private:
         const QJsonObject fields = toJson(act);
         Variables variables = m_hosts.variables(node);
         variables[QStringLiteral("service")] = fields.value(QLatin1String("service")).toString();
+        if (const auto* drain = std::get_if<act::Drain>(&act)) {
+            addDrainOptions(*drain, variables);
+        }
         act::Command command = found->second;
         command.bind(variables);
         command.folder = fields.value(QLatin1String("folder")).toString();
@@ -273,9 +293,11 @@ private:
         if (host.isEmpty()) {
             return Action{node, {.isJob = false, .repeatable = true, .host = command.host}};
         }
-        return m_hosts.otherHost(host).map([&](const NodeId& other) {
-            return Action{other, command};
-        });
+        const QString kind = systems::kindInHost(command.host);
+        return (kind.isEmpty() ? m_hosts.otherHost(host) : m_hosts.anyOfKind(kind, node))
+            .map([&](const NodeId& other) {
+                return Action{other, command};
+            });
     }
 
     /// Keeps the action for `follow`, which is given only its key.

@@ -26,17 +26,27 @@ constexpr Millis kWholeAfterReboot = std::chrono::minutes(5);
 InspectionRequest requestForAct(ClusterService& cluster, const NodeId& node, const Act& act)
 {
     InspectionRequest request{.node = node};
-    const auto definition = cluster.platform().capabilities().definition;
-    if (definition && affectsHost(act) && cluster.status()->assessment.leader == node) {
-        for (const HostDuty& duty : dutiesOf(cluster, node)) {
-            if (duty.slot == HostDuty::Slot::HandOver) {
-                request.acts.emplace_back(definition->actions.at(duty.command.action));
-            }
-        }
+    for (const HostDuty& duty : dutiesAround(cluster, node, act)) {
+        request.acts.emplace_back(cluster.platform().definition()->actions.at(duty.command.action));
     }
     std::ranges::copy(hooksOf(*cluster.status(), node), std::back_inserter(request.acts));
     request.acts.push_back(act);
     return request;
+}
+
+procedure::CheckResult noticeOfDuty(const HostDuty& duty, const NodeId& node)
+{
+    const bool drains = duty.slot == HostDuty::Slot::Drain;
+    return {drains ? QStringLiteral("drains") : QStringLiteral("hand-over"),
+            procedure::titleOf(duty),
+            Severity::Info,
+            procedure::CheckOutcome::Failed,
+            node,
+            (drains
+                 ? Text::tr("Quorate first drains %1 in the cluster %2")
+                 : Text::tr("%1 leads the cluster %2, so Quorate first hands over to another node"))
+                .arg(node.value, duty.clusterName),
+            {}};
 }
 
 /// Compares a rebooted host with what it had before.
@@ -117,17 +127,10 @@ Async<CheckResults> checksBeforeAct(Context& context, ClusterService& cluster, c
             if (!service) {
                 return fail(cancelledError());
             }
-            for (const HostDuty& duty : handoversBefore(context, *service, node, act)) {
-                results.push_back(
-                    {QStringLiteral("hand-over"),
-                     procedure::titleOf(duty),
-                     Severity::Info,
-                     procedure::CheckOutcome::Failed,
-                     node,
-                     Text::tr(
-                         "%1 leads the cluster %2, so Quorate first hands over to another node")
-                         .arg(node.value, duty.clusterName),
-                     {}});
+            for (const HostDuty& duty : allDutiesAround(context, *service, node, act)) {
+                if (duty.slot <= HostDuty::Slot::Drain) {
+                    results.push_back(noticeOfDuty(duty, node));
+                }
             }
             for (const act::Command& hook : hooksOf(*service->status(), node)) {
                 results.push_back({hookId(hook),
@@ -140,6 +143,41 @@ Async<CheckResults> checksBeforeAct(Context& context, ClusterService& cluster, c
             }
             return results;
         });
+}
+
+std::vector<ChangeStep> withDuties(const Context& context, ClusterService& cluster, ChangeStep step)
+{
+    if (!step.act || !step.target.node) {
+        return {step};
+    }
+    const NodeId node = *step.target.node;
+    std::vector<ChangeStep> steps;
+    std::vector<ChangeStep> after;
+    for (const HostDuty& duty : allDutiesAround(context, cluster, node, *step.act)) {
+        ChangeStep made{.title = procedure::titleOf(duty),
+                        .target = step.target,
+                        .act = duty.command,
+                        .whom = step.whom};
+        if (duty.slot <= HostDuty::Slot::Drain) {
+            made.leaving = step.leaving;
+            made.precheck = step.precheck;
+            steps.push_back(made);
+            continue;
+        }
+        made.remedy = step.remedy =
+            Text::tr(
+                "%1 is still drained in the cluster %2. Once it is healthy, return it to service")
+                .arg(node.value, duty.clusterName);
+        if (duty.slot == HostDuty::Slot::Resume) {
+            after.push_back(
+                awaitHealthStep(cluster, node, Text::tr("%1 is not healthy").arg(node.value)));
+            after.back().remedy = made.remedy;
+        }
+        after.push_back(made);
+    }
+    steps.push_back(step);
+    std::ranges::move(after, std::back_inserter(steps));
+    return steps;
 }
 
 void addHostChecks(Context& context, ClusterService& cluster, const QStringList& overrides,

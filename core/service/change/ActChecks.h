@@ -18,4 +18,8 @@ namespace quorate::service {
 void addHostChecks(Context& context, ClusterService& cluster, const QStringList& overrides,
                    ChangeStep& step);
 
+/// `step`, between the duties of the clusters on its host. Those before it pass its checks first.
+[[nodiscard]] std::vector<ChangeStep> withDuties(const Context& context, ClusterService& cluster,
+                                                 ChangeStep step);
+
 } // namespace quorate::service

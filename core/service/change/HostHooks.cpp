@@ -14,32 +14,6 @@ namespace {
 
 constexpr Millis kHealthyBeforeHooks = std::chrono::minutes(10); ///< docs/limits.md
 
-ChangeStep awaitHealthStep(ClusterService& cluster, const NodeId& node)
-{
-    const auto deadline = std::make_shared<TimePoint>(TimePoint::max());
-    const auto isHealthy = [node, deadline](const StatusPtr& status) -> Result<bool> {
-        const NodeRecord* record = status->snapshot->node(node);
-        if (record != nullptr && record->isReachable() && record->last
-            && record->last->self.state == NodeState::Ready && record->last->self.serves()) {
-            return true;
-        }
-        *deadline = std::min(*deadline, status->snapshot->takenAt + kHealthyBeforeHooks);
-        if (status->snapshot->takenAt < *deadline) {
-            return false;
-        }
-        return fail(
-            ErrorKind::Server, QStringLiteral("not-whole"),
-            Text::tr("%1 is not healthy, so its after-node hooks have not run").arg(node.value));
-    };
-    return {.title = Text::tr("Wait until the node is healthy"),
-            .target = {node},
-            .send =
-                [](platform::Platform&, const platform::IdempotencyKey&, const std::stop_token&) {
-                    return ready<OperationStatus>(succeeded({}, Text::tr("Done")));
-                },
-            .postcheck = [&cluster, isHealthy] { return andThen(cluster.refresh(), isHealthy); }};
-}
-
 /// Whether an earlier action has left the cleanup task of resources/standard/hooks.sh.
 bool owesHooks(const NodeSelf& self)
 {
@@ -49,6 +23,30 @@ bool owesHooks(const NodeSelf& self)
 }
 
 } // namespace
+
+ChangeStep awaitHealthStep(ClusterService& cluster, const NodeId& node, const Text& failure)
+{
+    const auto deadline = std::make_shared<TimePoint>(TimePoint::max());
+    const auto isHealthy = [node, deadline, failure](const StatusPtr& status) -> Result<bool> {
+        const NodeRecord* record = status->snapshot->node(node);
+        if (record != nullptr && record->isReachable() && record->last
+            && record->last->self.state == NodeState::Ready && record->last->self.serves()) {
+            return true;
+        }
+        *deadline = std::min(*deadline, status->snapshot->takenAt + kHealthyBeforeHooks);
+        if (status->snapshot->takenAt < *deadline) {
+            return false;
+        }
+        return fail(ErrorKind::Server, QStringLiteral("not-whole"), failure);
+    };
+    return {.title = Text::tr("Wait until the node is healthy"),
+            .target = {node},
+            .send =
+                [](platform::Platform&, const platform::IdempotencyKey&, const std::stop_token&) {
+                    return ready<OperationStatus>(succeeded({}, Text::tr("Done")));
+                },
+            .postcheck = [&cluster, isHealthy] { return andThen(cluster.refresh(), isHealthy); }};
+}
 
 std::vector<act::Command> hooksOf(const ClusterStatus& status, const NodeId& node)
 {
@@ -106,7 +104,10 @@ void addHookSteps(std::vector<ChangeStep>& steps, ClusterService& cluster,
         before.front().precheck = steps.front().precheck;
     }
     if (!after.empty()) {
-        steps.push_back(awaitHealthStep(cluster, absence.node));
+        steps.push_back(
+            awaitHealthStep(cluster, absence.node,
+                            Text::tr("%1 is not healthy, so its after-node hooks have not run")
+                                .arg(absence.node.value)));
     }
     steps.insert(steps.begin(), before.begin(), before.end());
     steps.insert(steps.end(), after.begin(), after.end());

@@ -9,6 +9,10 @@ namespace quorate::service {
 /// one, if only to check the others.
 [[nodiscard]] std::vector<act::Command> hooksOf(const ClusterStatus& status, const NodeId& node);
 
+/// Waits until the node is ready and serves.
+[[nodiscard]] ChangeStep awaitHealthStep(ClusterService& cluster, const NodeId& node,
+                                         const Text& failure);
+
 /// What a change does to a host.
 struct HostAbsence {
     NodeId node{};

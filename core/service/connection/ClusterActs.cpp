@@ -49,9 +49,9 @@ ActProgress progressOf(const ChangeRun& run)
 {
     const ChangeStep& step = run.step();
     const ChangeProgress& now = run.progress();
-    // The handovers before it and the hooks around it are part of it.
-    const auto own = std::find_if(run.steps().rbegin(), run.steps().rend(),
-                                  [](const ChangeStep& each) { return each.act.has_value(); });
+    // The duties and hooks around it are part of it.
+    const auto own = std::ranges::find_if(
+        run.steps(), [](const ChangeStep& each) { return each.act && isSingleAct(*each.act); });
     return {.node = step.target.node.value_or(NodeId{}),
             .act = *own->act,
             .progress = now.progress,
@@ -270,7 +270,7 @@ Async<OperationStatus> ClusterActs::performPrepared(const NodeId& node, const Ac
     step.limit = step.byHand ? kByHandLimit : timesOf(act).limit;
     addHostChecks(m_context, m_service, overrides, step);
     step.title = titleWithOverrides(step.title, overrides);
-    std::vector<ChangeStep> steps = afterHandovers(m_context, m_service, step);
+    std::vector<ChangeStep> steps = withDuties(m_context, m_service, step);
     const bool returns = std::holds_alternative<act::Reboot>(act)
                          || std::holds_alternative<act::StartService>(act)
                          || std::holds_alternative<act::Resume>(act);

@@ -3,7 +3,6 @@
 
 #include "core/base/Async.h"
 #include "core/platform/feature/Inspections.h"
-#include "core/procedure/plan/Duties.h"
 #include "core/service/cluster/HostSurvey.h"
 #include "core/service/shared/Sharers.h"
 #include "core/service/team/OtherRuns.h"
@@ -177,42 +176,32 @@ bool affectsHost(const Act& act)
                                     || std::holds_alternative<act::Shutdown>(act);
 }
 
-std::vector<HostDuty> handoversBefore(const Context& context, ClusterService& cluster,
-                                      const NodeId& node, const Act& act)
+std::vector<HostDuty> dutiesAround(ClusterService& cluster, const NodeId& node, const Act& act)
 {
-    if (!affectsHost(act)) {
-        return {};
-    }
-    Sharers users = sharersOf(context, cluster);
-    users.insert(users.begin(), {node, &cluster, node});
-    std::vector<HostDuty> handovers;
-    for (const Sharer& user : users) {
-        if (user.ours == node && user.cluster->status()->assessment.leader == user.theirs) {
-            std::ranges::copy_if(
-                dutiesOf(*user.cluster, user.theirs), std::back_inserter(handovers),
-                [](const HostDuty& duty) { return duty.slot == HostDuty::Slot::HandOver; });
+    std::vector<HostDuty> duties =
+        affectsHost(act) ? dutiesOf(cluster, node) : std::vector<HostDuty>();
+    std::erase_if(duties, [&](const HostDuty& duty) {
+        if (duty.slot == HostDuty::Slot::HandOver) {
+            return cluster.status()->assessment.leader != node;
         }
-    }
-    return handovers;
+        return !cluster.platform().definition()->draining.contains(actName(act))
+               || (duty.slot != HostDuty::Slot::Drain && infoOf(act).isPermanent);
+    });
+    return duties;
 }
 
-std::vector<ChangeStep> afterHandovers(const Context& context, ClusterService& cluster,
-                                       const ChangeStep& step)
+std::vector<HostDuty> allDutiesAround(const Context& context, ClusterService& cluster,
+                                      const NodeId& node, const Act& act)
 {
-    if (!step.act || !step.target.node) {
-        return {step};
+    std::vector<HostDuty> duties = dutiesAround(cluster, node, act);
+    for (const Sharer& sharer : affectsHost(act) ? sharersOf(context, cluster) : Sharers()) {
+        if (sharer.ours == node && sharer.isCertain) {
+            std::ranges::move(dutiesAround(*sharer.cluster, sharer.theirs, act),
+                              std::back_inserter(duties));
+        }
     }
-    std::vector<ChangeStep> steps;
-    for (const HostDuty& duty : handoversBefore(context, cluster, *step.target.node, *step.act)) {
-        steps.push_back({.title = procedure::titleOf(duty),
-                         .target = step.target,
-                         .leaving = step.leaving,
-                         .precheck = step.precheck,
-                         .act = duty.command,
-                         .whom = step.whom});
-    }
-    steps.push_back(step);
-    return steps;
+    std::ranges::stable_sort(duties, {}, &HostDuty::slot);
+    return duties;
 }
 
 Async<Inspection> withSharedChecks(Context& context, ClusterService& cluster,

@@ -10,14 +10,14 @@ namespace quorate::service {
 /// Whether the act can interrupt everything on its host.
 [[nodiscard]] bool affectsHost(const Act& act);
 
-/// One for each cluster that the host leads, if the act affects the whole host.
-[[nodiscard]] std::vector<HostDuty> handoversBefore(const Context& context, ClusterService& cluster,
-                                                    const NodeId& node, const Act& act);
+/// What the cluster does around an act on its node's whole host: a handover if the node leads, and
+/// a drain if its definition asks for one.
+[[nodiscard]] std::vector<HostDuty> dutiesAround(ClusterService& cluster, const NodeId& node,
+                                                 const Act& act);
 
-/// `step`, after the handovers that its own cluster and the others on its host need. Each of them
-/// passes the checks of `step` first. Call refreshSharers beforehand.
-[[nodiscard]] std::vector<ChangeStep>
-afterHandovers(const Context& context, ClusterService& cluster, const ChangeStep& step);
+/// The same for every cluster on the host, in their order. Call refreshSharers beforehand.
+[[nodiscard]] std::vector<HostDuty> allDutiesAround(const Context& context, ClusterService& cluster,
+                                                    const NodeId& node, const Act& act);
 
 /// Adds to `own` what the other systems on the host say about a reboot, shutdown or OS patch: their
 /// availability rules and preflight checks before it, and whether they are back afterwards.

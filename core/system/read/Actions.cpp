@@ -45,8 +45,11 @@ void readHost(const Reading& file, yaml::MapReader& in, act::Command& out)
     if (out.host.isEmpty()) {
         return;
     }
-    if (out.host.contains(u'$')
-        && !file.out.settingIds.contains(out.host.mid(1).replace(u'_', u'-'))) {
+    if (!kindInHost(out.host).isEmpty() && !readHostKind(file, in).isEmpty() && !out.repeatable) {
+        in.reject(word("repeatable"),
+                  Text::tr("must be true, because another node may have to run the action again"));
+    } else if (out.host.contains(u'$')
+               && !file.out.settingIds.contains(out.host.mid(1).replace(u'_', u'-'))) {
         in.reject(word("host"), Text::tr("must be an SSH host, or the variable of a setting"));
     } else if (!out.isJob || out.installs || !out.backup.isEmpty()
                || out.restarts != act::Command::Restarts::Nothing) {
@@ -67,13 +70,34 @@ void readParallel(yaml::MapReader& in, act::Command& out)
     }
 }
 
+/// The fields that are not part of the command, and so not of a plan.
+void readSideFields(const Reading& file, yaml::MapReader& in, const QString& name)
+{
+    in.proseOrEmpty(word("title")); // StandardProcedures.h uses it
+    if (in.has(word("repairs"))) {
+        file.out.repairs[name] = in.texts(word("repairs"));
+    }
+    if (in.has(word("destroys"))) {
+        file.out.destroys[name] = in.proseOrEmpty(word("destroys"));
+    }
+    if (in.has(word("updates"))) {
+        file.out.updates[name] = {script(file, in, "updates")};
+    }
+    if (in.flagOr(word("drains"), false)) {
+        file.out.draining.append(name);
+        if (!matches("reboot|shutdown", name)) {
+            in.reject(word("drains"), Text::tr("is only for the actions reboot and shutdown"));
+        }
+    }
+}
+
 act::Command action(const Reading& file, const yaml::Entry& entry)
 {
     yaml::MapReader in(
         file.report, entry.value, word("actions.") + entry.key,
         file.known({"run", "request", "requests", "check", "check-timeout", "takes-node-away",
                     "repeatable", "restarts", "installs", "hands-over", "backup"},
-                   {"title", "destroys", "host", "updates", "repairs", "parallel"}));
+                   {"title", "destroys", "host", "updates", "repairs", "parallel", "drains"}));
     // The slots of the standard procedures imply their flags.
     const auto isSlot = [&](const char* names) {
         return file.isFormat2() && matches(names, entry.key);
@@ -117,16 +141,7 @@ act::Command action(const Reading& file, const yaml::Entry& entry)
     for (const Request& request : requestsOf(out.run).value_or(Requests{})) {
         out.backup = out.backup.isEmpty() ? request.save : out.backup;
     }
-    in.proseOrEmpty(word("title")); // StandardProcedures.h uses it
-    if (in.has(word("repairs"))) {
-        file.out.repairs[entry.key] = in.texts(word("repairs"));
-    }
-    if (in.has(word("destroys"))) {
-        file.out.destroys[entry.key] = in.proseOrEmpty(word("destroys"));
-    }
-    if (in.has(word("updates"))) {
-        file.out.updates[entry.key] = {script(file, in, "updates")};
-    }
+    readSideFields(file, in, entry.key);
     readHost(file, in, out);
     readParallel(in, out);
     return out;

@@ -109,6 +109,16 @@ void readSettings(const Reading& file, yaml::MapReader& in)
     }
 }
 
+QString readHostKind(const Reading& file, yaml::MapReader& in)
+{
+    QString kind = kindInHost(in.text(word("host")));
+    if (kind != kOrdinaryKind && !file.out.kinds.contains(kind)) {
+        in.reject(word("host"),
+                  Text::tr("must be \"any\", followed by one of the definition's kinds"));
+    }
+    return kind;
+}
+
 void readKinds(const Reading& file, yaml::MapReader& in)
 {
     QStringList units{in.textOr(word("service"), {})};

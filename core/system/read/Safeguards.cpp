@@ -30,9 +30,9 @@ QStringList occasionsIn(const Reading& file, yaml::MapReader& in, const char* ke
 
 HostCheck readHostCheck(const Reading& file, const yaml::Entry& entry)
 {
-    yaml::MapReader in(
-        file.report, entry.value, word("preflight.") + entry.key,
-        fields({"title", "run", "request", "requests", "cure", "before", "after", "severity"}));
+    yaml::MapReader in(file.report, entry.value, word("preflight.") + entry.key,
+                       fields({"title", "run", "request", "requests", "cure", "before", "after",
+                               "severity", "host"}));
     HostCheck check{entry.key,
                     in.prose(word("title")),
                     requiredInstruction(file, in),
@@ -44,6 +44,9 @@ HostCheck readHostCheck(const Reading& file, const yaml::Entry& entry)
     }
     if (in.choiceOr(word("severity"), fields({"error", "info"}), {}) == word("info")) {
         check.severity = Severity::Info;
+    }
+    if (in.has(word("host"))) {
+        check.hostKind = readHostKind(file, in);
     }
     return check;
 }

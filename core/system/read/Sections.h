@@ -9,6 +9,8 @@ namespace quorate::systems::detail {
 // What differs between clusters and hosts (HostSettings.cpp).
 void readSettings(const Reading& file, yaml::MapReader& in);
 void readKinds(const Reading& file, yaml::MapReader& in);
+/// The kind in the field `host`, which must read "any KIND".
+QString readHostKind(const Reading& file, yaml::MapReader& in);
 // How nodes are reached (Access.cpp).
 void readSsh(const Reading& file, yaml::MapReader& parent);
 void readHttps(const Reading& file, yaml::MapReader& parent);

@@ -191,20 +191,6 @@ has_stepped_down() (
   serves_reads
 )
 
-# etcdctl may run as another user, so it starts in an open folder inside a closed one.
-snapshot_with_etcdctl() (
-  closed=$(mktemp -d "$backup.XXXXXX")
-  trap 'rm -rf "$closed"' EXIT
-  mkdir -m 777 "$closed/open" && cd "$closed/open" && etcd_ctl snapshot save db && mv db .. && [ ! -L ../db ] && mv ../db "$backup"
-)
-
-snapshot_from_gateway() (
-  umask 077
-  etcd_http /v3/maintenance/snapshot -f -m 0 -d '{}' | awk -F '"' '{ for (i = 2; i < NF; i++) if ($i == "blob") print $(i + 2) }' | base64 -d >"$backup"
-  (etcd_snapshot_intact "$backup") 2>/dev/null ||
-    die "etcd's JSON gateway sent no complete snapshot, and etcdctl does not work: $(etcd_ctl endpoint status 2>&1 | tail -n 1)"
-)
-
 retire_member() { [ -z "$unit" ] || systemctl disable --now -- "$unit"; }
 
 # What cannot be verified does not block.

@@ -223,8 +223,7 @@ actions:
     title: Take and download a snapshot
     run: |
       etcd_data_agrees || [ $? != 1 ] # a backup is never refused for want of a comparison
-      if has_etcdctl; then snapshot_with_etcdctl; else snapshot_from_gateway; fi
-      etcd_snapshot_intact "$backup"
+      etcd_snapshot_save "$backup"
     check: test -s "$backup"
     backup: etcd-snapshot.db
     takes-node-away: false

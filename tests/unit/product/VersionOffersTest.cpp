@@ -53,6 +53,17 @@ TEST(VersionOffers, EveryHostMustHaveOrGetTheVersion)
     EXPECT_EQ(chosenFrom(offerOfHosts({"1.0-1 1.0-2", "?"}), "latest"), "updates-unknown");
 }
 
+TEST(VersionOffers, ARepositoryForOneSeriesIsNamedWhereTheNextIsMissing)
+{
+    const VersionOffer offer =
+        offerOfHosts({"1.33.4-1 1.34.3-1\ntie=/etc/a.list:1", "1.33.4-1\ntie=/etc/b.list:7"});
+    const auto cureFor = [&offer](const char* wanted) {
+        return chooseVersion(offer, QLatin1String(wanted)).error().cure.english();
+    };
+    EXPECT_TRUE(cureFor("1.34.3").contains(u"1.33 to 1.34 in line 7 of /etc/b.list on host-2,"));
+    EXPECT_FALSE(cureFor("1.33.9").contains(u"line"));
+}
+
 /// Sorts generated versions, and has a script confirm "LEFT -1|0 RIGHT" for each two neighbours.
 void expectOrderConfirmed(PackageFormat format, const char* pieces, const char* judge)
 {

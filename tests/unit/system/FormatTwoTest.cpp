@@ -110,6 +110,29 @@ actions: {drain: {host: $balancer, run: 'echo "$node${DB_PWD-}" >>"$HOST/drained
     EXPECT_EQ(read("lb/drained") + read("a/drained"), "a\n");
 }
 
+TEST_F(FormatTwo, AnActionForAnyNodeOfAKindRunsOnAReadyOne)
+{
+    const auto platform = open(R"yaml(
+format: 2
+id: demo
+title: Demo
+rules: [{at-least: 1}]
+poll: {answers: {p: {run: 'test ! -e "$HOST/down"'}}, jq: '{ready: .p.ok}'}
+actions: {drain: {host: any member, repeatable: true, run: 'echo "$node${local_data_too-}" >>"$HOST/drained"'}}
+)yaml");
+    const auto drainAfterPolls = [&](const act::Drain& drain, const QString& key) {
+        for (const NodeId& node : {a, b}) {
+            ASSERT_TRUE(test::waitFor(platform->observe(node, {})));
+        }
+        EXPECT_EQ(carryOut(*platform, drain, key).state, OperationStatus::State::Succeeded);
+    };
+    drainAfterPolls({}, u"1"_qs);
+    write("a/down", "");
+    drainAfterPolls({.localDataToo = true}, u"2"_qs);
+    EXPECT_EQ(read("a/drained"), "a\n");
+    EXPECT_EQ(read("b/drained"), "atrue\n");
+}
+
 TEST_F(FormatTwo, APackageThatOneHostRefusesIsUploadedToNone)
 {
     write("x.rpm", "x");

@@ -22,7 +22,12 @@ void startTaskOnNode(Session& session, const QString& id, const QString& name)
     }
     withTasks(session, [&session, id, name](service::ClusterService& cluster,
                                             const std::vector<systems::Task>& tasks) {
-        const systems::Task task = *std::ranges::find(tasks, id, &systems::Task::id);
+        const auto found = std::ranges::find(tasks, id, &systems::Task::id);
+        if (found == tasks.end()) {
+            refuseTask(session, cluster, {.title = id});
+            return;
+        }
+        const systems::Task& task = *found;
         auto values = parametersOf(session.arguments());
         const auto node = service::nodeCalled(*cluster.status()->snapshot, name);
         if (!values || !node) {
@@ -57,6 +62,11 @@ Commands nodeTaskCommands()
              withTarget, inSession([](Session& session) {
                  startTaskOnNode(session, QStringLiteral("hand-over"),
                                  session.arguments().value("--to"));
+             })},
+            {"cert renew", "",
+             Text::tr("Renew the certificates that the cluster issues itself, one node at a time"),
+             options, inSession([](Session& session) {
+                 startTaskOnNode(session, QStringLiteral("certificate-renew"), {});
              })},
             {"node restart", "NODE", Text::tr("Restart the service on one node"), options,
              inSession([](Session& session) {

@@ -130,6 +130,24 @@ std::vector<ClusterFileNode> Hosts::nodesWithKinds() const
     return nodes;
 }
 
+Result<NodeId> Hosts::anyOfKind(const QString& kind, const NodeId& preferred)
+{
+    std::vector<NodeId> nodes;
+    for (const ClusterFileNode& node : file().nodes) {
+        if (systems::kindOfHost(findings(node.id), file().settings, node.settings) == kind) {
+            nodes.push_back(node.id);
+        }
+    }
+    if (nodes.empty()) {
+        return fail(ErrorKind::Validation, QStringLiteral("not-offered"),
+                    Text::tr("No connected host has the kind \"%1\"").arg(kind),
+                    Text::tr("Add such a host to the connection"));
+    }
+    return std::ranges::max(nodes, {}, [&](const NodeId& node) {
+        return std::pair(m_isReady[node], node == preferred);
+    });
+}
+
 Result<NodeId> Hosts::otherHost(const QString& name)
 {
     const NodeId id{name};

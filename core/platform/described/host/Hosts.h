@@ -72,6 +72,9 @@ public:
     [[nodiscard]] const ClusterFileNode* listed(const NodeId& node) const;
     /// The nodes, each with its kind as a setting.
     [[nodiscard]] std::vector<ClusterFileNode> nodesWithKinds() const;
+    void notePolled(const NodeId& node, bool isReady) { m_isReady[node] = isReady; }
+    /// A node of this kind, preferably one whose last poll was ready, and then `preferred`.
+    [[nodiscard]] Result<NodeId> anyOfKind(const QString& kind, const NodeId& preferred);
     /// Lets `run` reach `[user@]host[:port]`, which need not be a node, under the returned id.
     [[nodiscard]] Result<NodeId> otherHost(const QString& name);
     /// For requests with `poll`.
@@ -155,6 +158,7 @@ private:
     std::optional<Error> m_problem;
     std::map<NodeId, std::shared_ptr<ssh::Shell>> m_shells;
     std::map<NodeId, QString> m_addresses;
+    std::map<NodeId, bool> m_isReady;
     std::map<NodeId, QUrl> m_otherHosts;
     std::unique_ptr<Secrets> m_secrets;
     std::unique_ptr<Discoverer> m_discoverer;

@@ -91,6 +91,8 @@ void Poller::startPoll(const NodeId& node)
         if (!result) {
             m_records.lose(node);
         }
+        m_hosts.notePolled(node, result && result->observation
+                                     && result->observation->self.state == NodeState::Ready);
         const auto callers = std::exchange(m_waiting[node].current, {});
         if (!m_waiting[node].next.empty()) {
             startPoll(node);

@@ -129,12 +129,13 @@ Async<PollOutput> askInBackground(Hosts& hosts, const NodeId& node,
         });
 }
 
-Async<Inspection> inspectInShell(Hosts& hosts, const NodeId& node,
+/// `host` runs the checks of `node`.
+Async<Inspection> inspectInShell(Hosts& hosts, const NodeId& host, const NodeId& node,
                                  const std::vector<HostCheck>& checks, const Variables& variables,
                                  const std::stop_token& stop)
 {
     return andThen(
-        askInBackground(hosts, node, checks, variables, kHostCheckTimeout, stop),
+        askInBackground(hosts, host, checks, variables, kHostCheckTimeout, stop),
         [&hosts, node, checks](PollOutput read) -> Result<Inspection> {
             if (read.answers.empty()) {
                 return uninspected(
@@ -256,14 +257,21 @@ Async<Inspection> Inspector::runDueChecks(const procedure::InspectionRequest& re
             ? CheckOutcome::NotVerified
             : CheckOutcome::Unknown;
     std::vector<Async<Inspection>> parts;
-    std::vector<HostCheck> scripts;
+    std::map<NodeId, std::vector<HostCheck>> scripts;
     for (const HostCheck& check : due.checks) {
+        const Result<NodeId> host =
+            check.hostKind.isEmpty() ? node : m_hosts.anyOfKind(check.hostKind, node);
+        if (!host) {
+            parts.push_back(ready<Inspection>(
+                uninspected(node, CheckOutcome::Unknown, host.error().message, host.error().cure)));
+            continue;
+        }
         if (!check.run.isRequest && m_hosts.hasShell()) {
-            scripts.push_back(check);
+            scripts[*host].push_back(check);
             continue;
         }
         const auto asked =
-            andThen(m_hosts.execute(node, check.run, due.variables, kHostCheckTimeout, stop),
+            andThen(m_hosts.execute(*host, check.run, due.variables, kHostCheckTimeout, stop),
                     [this, node, check](const Answer& answer) -> Result<Inspection> {
                         Inspection found;
                         addHostAnswer(m_hosts, node, check, answer, found);
@@ -273,10 +281,10 @@ Async<Inspection> Inspector::runDueChecks(const procedure::InspectionRequest& re
             m_hosts, node, asked,
             check.severity == Severity::Error ? CheckOutcome::Unknown : CheckOutcome::NotVerified));
     }
-    if (!scripts.empty()) {
-        parts.push_back(orUninspected(m_hosts, node,
-                                      inspectInShell(m_hosts, node, scripts, due.variables, stop),
-                                      withoutSsh));
+    for (const auto& [host, checks] : scripts) {
+        parts.push_back(orUninspected(
+            m_hosts, node, inspectInShell(m_hosts, host, node, checks, due.variables, stop),
+            withoutSsh));
     }
     if (due.readsCertificates) {
         parts.push_back(andThen(sitesOnDisk(m_hosts, node, stop),

@@ -1,0 +1,697 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# shellcheck shell=sh disable=SC2154,SC2015,SC2016,SC2030,SC2031,SC2034,SC2046,SC2086,SC2317 # settings are variables; lists are split on purpose
+
+# ---------------------------------------------------------------------------------------------------- asking Kubernetes
+
+is_control_plane() { [ "$kind" = control-plane ]; }
+minor_of() { printf '%s\n' "$1" | cut -d . -f 2; }
+joined() { awk 'NF && !seen[$0]++ { printf "%s%s", gap, $0; gap = ", " }'; }
+
+# FILE FIELD
+kubeconfig_field() {
+  while read -r q_field q_value; do
+    [ "$q_field" != "$2:" ] || { printf '%s\n' "$q_value"; return; }
+  done <"$1"
+  return 1
+}
+
+# FILE FIELD. Prints the PEM text that it contains or names.
+kubeconfig_pem() {
+  if q_path=$(kubeconfig_field "$1" "$2"); then cat "$q_path"; else kubeconfig_field "$1" "$2-data" | base64 -d; fi
+}
+
+# FILE OPTION… Runs openssl on a certificate, or on that of a kubeconfig.
+read_certificate() {
+  case $1 in *.conf) kubeconfig_pem "$1" client-certificate ;; *) cat "$1" ;; esac | { shift; openssl x509 -noout "$@"; }
+}
+
+# URL OPTION… Asks as the kubelet, or as $identity. A worker may have no kubectl, and curl starts ten times as fast.
+api_get() (
+  identity=${identity:-/etc/kubernetes/kubelet.conf}
+  exec curl -q -gsS -m 2 --noproxy '*' --cacert "$pki/ca.crt" --cert /dev/fd/7 --key /dev/fd/8 "$@" 7<<CERTIFICATE 8<<KEY
+$(kubeconfig_pem "$identity" client-certificate)
+CERTIFICATE
+$(kubeconfig_pem "$identity" client-key)
+KEY
+)
+
+# On a control plane. It asks the API server of the host on which it runs, because the balancer may still choose one that has stopped.
+kube() (
+  export NO_PROXY='*' no_proxy='*'
+  server=$(own_api 2>/dev/null) || true
+  exec kubectl --kubeconfig /etc/kubernetes/admin.conf --cache-dir /run/quorate-kubectl ${server:+--server "$server"} --request-timeout 20s "$@"
+)
+
+own_api() { sed -n "s|.*kube-apiserver.advertise-address.endpoint: *'\{0,1\}\([^']*\).*|https://\1|p" /etc/kubernetes/manifests/kube-apiserver.yaml; }
+
+# NAME KEY. Every node may read kubeadm's ConfigMaps.
+config_map() {
+  observe api_get "$api_url/api/v1/namespaces/kube-system/configmaps/$1" -f -m 10 --retry 2 -H 'Accept: application/yaml' |
+    awk -v key="  $2: |" '!/^(    |$)/ { inside = index($0, key) == 1; next } inside { print substr($0, 5) }' | grep . ||
+    fail_unknown "The ConfigMap $1 cannot be read."
+}
+
+cluster_configuration() { config_map kubeadm-config ClusterConfiguration; }
+cluster_setting() { cluster_configuration | yaml_flatten | value_of "$1"; }
+
+# COMPONENT FLAG [DEFAULT]
+manifest_flag() { sed -n "s/^ *- [\"']\{0,1\}--$2=\([^\"']*\).*/\1/p" "/etc/kubernetes/manifests/$1.yaml" | tail -n 1 | grep . || printf '%s\n' "${3-}"; }
+
+# In the order in which kubeadm restarts them.
+static_pods() { [ "$etcd_place" != pod ] || echo etcd; printf 'kube-%s\n' apiserver controller-manager scheduler; }
+
+# SECONDS COMMAND… Fails with the last attempt's output.
+eventually() (
+  deadline=$(($(date +%s) + $1))
+  shift
+  until said=$("$@" 2>&1); do
+    [ "$(date +%s)" -lt "$deadline" ] || die "$said"
+    sleep 1
+  done
+)
+
+# ---------------------------------------------------------------------------------------------------- discovery and polling
+
+# Prints those that kubeadm issues.
+leaf_certificates() {
+  ls -d "$pki"/apiserver*.crt "$pki"/front-proxy-client.crt "$pki"/etcd/server.crt "$pki"/etcd/peer.crt "$pki"/etcd/healthcheck-client.crt \
+    /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /etc/kubernetes/controller-manager.conf /etc/kubernetes/scheduler.conf 2>/dev/null || true
+}
+
+kubelet_certificate() { kubeconfig_field /etc/kubernetes/kubelet.conf client-certificate || echo /etc/kubernetes/kubelet.conf; }
+has_expired() { read_certificate "$1" -checkend 0 2>/dev/null | grep -q 'will expire'; }
+
+expired_certificates() (
+  for file in $(! is_control_plane || leaf_certificates) "$(kubelet_certificate)"; do ! has_expired "$file" || echo "$file"; done
+)
+
+# Prints "FILE URL" for each listener.
+served_certificates() {
+  echo "$pki/apiserver.crt $api_url"
+  [ "$etcd_place" != pod ] || printf '%s\n' "$pki/etcd/server.crt $endpoint" "$pki/etcd/peer.crt $(manifest_flag etcd initial-advertise-peer-urls)"
+}
+
+# Sets $endpoint to the member that the API server has on this host, or else to its first.
+find_etcd() {
+  urls=$(manifest_flag kube-apiserver etcd-servers | tr , '\n')
+  endpoint=$(for url in $urls; do
+    ! addresses_of "$url" | grep -qxF "$(ip -o address | awk '{ sub(/\/.*/, "", $4); print $4 }')" || echo "$url"
+  done | head -n 1)
+  if [ -e "$pki/etcd/peer.crt" ] && [ -e /etc/kubernetes/manifests/etcd.yaml ]; then etcd_place=pod
+  elif [ -n "$endpoint" ]; then etcd_place=service
+  else etcd_place=elsewhere; fi
+  endpoint=${endpoint:-$(echo "$urls" | head -n 1)}
+}
+
+# URL
+addresses_of() (
+  name=$(printf '%s\n' "$1" | sed 's|^[a-z]*://||; s|/.*||; s/:[0-9]*$//; s/[][]//g')
+  case $name in *:*) echo "$name" ;; *[!0-9.]*) getent ahosts "$name" | cut -d ' ' -f 1 | sort -u ;; *) echo "$name" ;; esac
+)
+
+# COMPONENT PORT
+health_url() {
+  manifest_flag "$1" bind-address 127.0.0.1 | sed "s/^0\.0\.0\.0\$/127.0.0.1/; s/^::\$/::1/; s/.*:.*/[&]/; s|.*|https://&:$(manifest_flag "$1" secure-port "$2")/healthz|"
+}
+
+# Prints nothing while a manifest is being replaced, so that the earlier findings stay in use.
+control_plane_facts() {
+  api_url=$(own_api | grep .) || return 0
+  find_etcd
+  printf '%s\n' "api-url=$api_url" "endpoint=$endpoint" "etcd-place=$etcd_place" "ca-file=$(manifest_flag kube-apiserver etcd-cafile)" \
+    "cert-file=$(manifest_flag kube-apiserver etcd-certfile)" "key-file=$(manifest_flag kube-apiserver etcd-keyfile)" \
+    "controller-manager-url=$(health_url kube-controller-manager 10257)" "scheduler-url=$(health_url kube-scheduler 10259)"
+  served_certificates | sed 's/^/served=/'
+  identity=/etc/kubernetes/admin.conf api_get "$api_url/version" -f >/dev/null 2>&1 || return 0
+  echo "members=$(node_addresses --request-timeout 5s | awk -v own="$node_name" '$1 != own && NR <= 65 { print $2 }' | xargs)"
+}
+
+# OPTION… Prints "NAME ADDRESS…" for each node.
+node_addresses() { kube get nodes "$@" -o 'jsonpath={range .items[*]}{.metadata.name} {.status.addresses[?(@.type=="InternalIP")].address}{"\n"}{end}'; }
+
+# The files tell all of this, so a node whose kubelet does not start is found too.
+kubeadm_facts() (
+  [ -e /var/lib/kubelet/kubeadm-flags.env ] && [ -e /etc/kubernetes/kubelet.conf ] && program=$(command -v kubelet) || exit 0
+  for tool in curl openssl; do have "$tool" || echo "missing=$tool"; done
+  options=$(yaml_flatten </var/lib/kubelet/config.yaml)
+  pki=${pki:-$(dirname "$(echo "$options" | value_of authentication.x509.clientCAFile | grep . || echo /etc/kubernetes/pki/ca.crt)")}
+  node_name=$(read_certificate /etc/kubernetes/kubelet.conf -subject | sed -n 's/.*system:node:\([^,/ ]*\).*/\1/p')
+  server=$(kubeconfig_field /etc/kubernetes/kubelet.conf server)
+  origin=$(program_origin "$program")
+  printf '%s\n' unit=kubelet "program=$program" "installed-by=${origin%% *}" "pki=$pki" "node-name=$node_name" "kubelet-server=$server" \
+    "kubelet-port=$(echo "$options" | value_of healthzPort)" \
+    "packages=$(for name in kubelet kubeadm kubectl; do package_of "$(command -v "$name")" 2>/dev/null; done | xargs)"
+  for file in /etc/kubernetes/*.y*ml; do
+    awk '/^---/ { if (wanted) exit; text = "" } { text = text $0 "\n" } /^kind: *UpgradeConfiguration/ { wanted = 1 } END { if (wanted) print text }' "$file"
+  done 2>/dev/null | yaml_flatten | awk -F = '/\.patches\.directory=/ { print "patches=" $2 }
+    /\.ignorePreflightErrors\./ && !seen[$2]++ { print "ignore-preflight-errors=" (list = list (list ? "," : "") $2) }'
+  { kubelet_certificate; ls -d "$pki"/*ca.crt "$pki"/etcd/ca.crt 2>/dev/null; } | sed 's/^/certificate=/'
+  if [ -e /etc/kubernetes/controller-manager.conf ]; then
+    echo kind=control-plane
+    leaf_certificates | sed 's/^/certificate=/'
+    control_plane_facts
+  else
+    printf '%s\n' kind=worker "api-url=$server" \
+      "members=$(api_get "$server/api/v1/namespaces/default/endpoints/kubernetes" | json_flatten | sed -n 's/^subsets.*\.ip=//p' | xargs)"
+  fi
+)
+
+# Prints NAME=ok or NAME=REASON for each component, and then looks for the most common cause of a failure.
+component_health() (
+  ask() { printf '%s=%s\n' "$1" "$(shift; "$@" 2>&1 | grep -v '^\[+\]' | head -n 1)"; }
+  lines=$(
+    [ "$kubelet_port" = 0 ] || ask kubelet curl -q -sS -m 2 --noproxy '*' "http://127.0.0.1:$kubelet_port/healthz" &
+    if is_control_plane; then # the last two sign their own certificates; naming a CA only saves loading all others
+      ask 'API server' api_get "$api_url/readyz" &
+      ask 'controller manager' curl -q -gksS -m 2 --noproxy '*' --cacert "$pki/ca.crt" "$controller_manager_url" &
+      ask scheduler curl -q -gksS -m 2 --noproxy '*' --cacert "$pki/ca.crt" "$scheduler_url" &
+    fi
+    wait
+  )
+  printf '%s\n' "$lines"
+  ! printf '%s\n' "$lines" | grep -qv '=ok$' || echo "expired=$(expired_certificates | sed 's|.*/||' | joined)"
+)
+
+status_and_members() {
+  reply=$(etcd_http /v3/cluster/member/list -f --fail-early -d '{}' -w , --url "$endpoint/v3/maintenance/status") && printf '[%s]\n' "${reply%,}"
+}
+
+# VERSION
+api_server_runs() { api_get "$api_url/version" -f | grep -qF "\"v$1\""; }
+
+# The balancer needs a moment to notice a stopped API server, so a worker asks twice.
+own_node() {
+  set -- api_get "$api_url/api/v1/nodes/$node_name?pretty=false" -f
+  "$@" || { ! is_control_plane && "$@"; }
+}
+
+# The API server reads a single object from etcd, so this needs the quorum.
+probe_api() (
+  server=$(is_control_plane && kubeconfig_field /etc/kubernetes/admin.conf server) || server=$kubelet_server
+  set -- api_get "$server/api/v1/nodes/$node_name" -f -m 1.8 -o /dev/null
+  "$@" || { [ $? != 28 ] && "$@"; } # a client connects again at once
+)
+
+# ---------------------------------------------------------------------------------------------------- draining
+
+# OPTION…
+evict_pods() {
+  kube drain "$node_name" --ignore-daemonsets --force="$unmanaged_too" --delete-emptydir-data="$local_data_too" --grace-period "${grace_seconds:--1}" "$@"
+}
+
+# Prints "NAMESPACE NAME ALLOWED MISSING SELECTOR" for each disruption budget.
+budgets() {
+  observe_list kube get poddisruptionbudgets -A -o go-template='{{range .items}}{{if .spec.selector}}{{.metadata.namespace}} {{.metadata.name}} {{
+    .status.disruptionsAllowed}} {{lt .status.currentHealthy .status.expectedPods}} !quorate/none{{range $key, $value := .spec.selector.matchLabels}},{{
+    $key}}={{$value}}{{end}}{{range .spec.selector.matchExpressions}},{{if eq .operator "DoesNotExist"}}!{{end}}{{.key}}{{if .values}} {{
+    if eq .operator "NotIn"}}not{{end}}in ({{range $at, $value := .values}}{{if $at}},{{end}}{{$value}}{{end}}){{end}}{{end}}{{"\n"}}{{end}}{{end}}'
+}
+
+# NODE-SELECTOR TOLERATED-KEYS. Affinities and resources are left to the scheduler.
+has_other_node() {
+  observe_list kube get nodes -l "$1" -o go-template='{{range .items}}{{.metadata.name}}{{range .spec.taints}}{{
+    if ne .effect "PreferNoSchedule"}} {{.key}}{{end}}{{end}}{{"\n"}}{{end}}' | awk -v own="$node_name" -v tolerated=" $2 " '
+    $1 != own { for (n = 2; n <= NF; n++) if (!index(tolerated, " " $n " ") && !index(tolerated, " * ")) next; found = 1 } END { exit !found }'
+}
+
+# A dry run evicts each pod by itself, so it misses a budget that waits for a pod which no other node can take.
+blocking_budgets() {
+  budgets | while read -r namespace name allowed _ selector; do
+    pods=$(observe_list kube get pods -n "$namespace" -l "$selector" --field-selector "spec.nodeName=$node_name,status.phase=Running" -o go-template='{{
+      range .items}}{{range .metadata.ownerReferences}}{{.kind}}{{else}}-{{end}} !quorate/none{{range $key, $value := .spec.nodeSelector}},{{$key}}={{
+      $value}}{{end}}{{range .spec.tolerations}} {{or .key "*"}}{{end}}{{"\n"}}{{end}}' | grep -v '^DaemonSet \|^Node ') || continue
+    if [ "$allowed" = 0 ]; then
+      [ -z "$refused" ] || echo "$namespace/$name allows no disruption"
+    elif [ "$(echo "$pods" | wc -l)" -gt "$allowed" ] && ! echo "$pods" | { read -r _ wanted tolerated; has_other_node "$wanted" "$tolerated"; }; then
+      echo "$namespace/$name needs its pods to move, but no other node takes them"
+    fi
+  done
+}
+
+check_drain() (
+  patience_seconds=15
+  observe kube get node "$node_name" >/dev/null
+  refused=$(evict_pods --dry-run=server --timeout "${patience_seconds}s" 2>&1) && refused=''
+  unmanaged=$(echo "$refused" | sed -n 's/^cannot delete .*--force to override): //p' | joined)
+  with_data=$(echo "$refused" | sed -n 's/^cannot delete .*emptydir-data to override): //p' | joined)
+  [ -z "$unmanaged" ] || echo "Nothing would recreate these pods: $unmanaged. To delete them, set unmanaged-too to true."
+  [ -z "$with_data" ] || echo "These pods would lose their emptyDir data: $with_data. To accept that, set local-data-too to true."
+  blocking=$(blocking_budgets | joined)
+  [ -z "$blocking" ] || die "A disruption budget blocks the drain: $blocking."
+  [ -z "$unmanaged$with_data" ] || exit 1
+  [ -z "$refused" ] || die "$(echo "$refused" | tail -n 1)"
+)
+
+# A node that was cordoned before stays so afterwards. The annotation marks the others.
+drain_for_work() {
+  cordoned=$(kube get node "$node_name" -o 'jsonpath={.spec.unschedulable}')
+  [ "$cordoned" = true ] || set_cordon true '"true"'
+  evict_pods --timeout "${drain_seconds}s" && return
+  end_drain
+  die "The node could not be drained within $drain_seconds s. $(refused=yes; blocking_budgets | joined)"
+}
+
+# UNSCHEDULABLE ANNOTATION, as JSON
+set_cordon() { kube patch node "$node_name" -p "{\"spec\": {\"unschedulable\": $1}, \"metadata\": {\"annotations\": {\"quorate/cordoned\": $2}}}"; }
+
+end_drain() {
+  marked=$(kube get node "$node_name" -o 'jsonpath={.metadata.annotations.quorate/cordoned}')
+  if [ -n "$marked" ]; then set_cordon false null; else echo "Quorate has not cordoned $node_name, and leaves it as it is."; fi
+}
+
+budgets_have_recovered() { budgets | awk '$3 == 0 && $4 == "true" { print "The budget " $1 "/" $2 " still lacks pods."; lacks = 1 } END { exit lacks }'; }
+
+# ---------------------------------------------------------------------------------------------------- what an upgrade would meet
+
+# kubeadm copies its own proxy variables into the manifests, so it gets those that they have now.
+with_manifest_proxy() (
+  unset http_proxy https_proxy ftp_proxy all_proxy no_proxy HTTP_PROXY HTTPS_PROXY FTP_PROXY ALL_PROXY NO_PROXY
+  while read -r pair; do [ -z "$pair" ] || export "${pair?}"; done <<LINES
+$(! is_control_plane || yaml_flatten </etc/kubernetes/manifests/kube-apiserver.yaml |
+    awk -F = '/\.env\.[0-9]*\.name=/ { name = $2 } /\.env\.[0-9]*\.value=/ && tolower(name) ~ /^[a-z]*_proxy$/ { sub(/[^=]*/, name); print }')
+LINES
+  "$@"
+)
+
+runtime_socket() {
+  cat /var/lib/kubelet/kubeadm-flags.env /var/lib/kubelet/config.yaml | sed -n 's|.*container-*[rR]untime-*[eE]ndpoint[=: "]*\(unix:[^" ]*\).*|\1|p' |
+    grep -m 1 . || echo unix:///var/run/containerd/containerd.sock
+}
+
+# VERSION. Prints the cluster's configuration for this node.
+node_configuration() (
+  cluster=$(cluster_configuration) || exit
+  address=$(! is_control_plane || addresses_of "$api_url")
+  printf '%s\n' "$cluster" | sed "s/^kubernetesVersion:.*/kubernetesVersion: v$1/"
+  printf '%s\n' --- "$(printf '%s\n' "$cluster" | grep ^apiVersion:)" 'kind: InitConfiguration' \
+    "nodeRegistration: {name: \"$node_name\", criSocket: \"$(runtime_socket)\"}" ${patches:+"patches: {directory: \"$patches\"}"} \
+    "localAPIEndpoint: {advertiseAddress: \"${address:-192.0.2.1}\"${address:+, bindPort: ${api_url##*:}}}"
+)
+
+# Prints the manifests that the kubeadm $program would write, as lines of COMPONENT.PATH=VALUE. "kubeadm upgrade diff" leaves out etcd and patches.
+generated_manifests() (
+  configuration=$(node_configuration "$("$program" version -o short | tr -d v)") || exit
+  made=$(printf '%s\n' "$configuration" | with_manifest_proxy isolated sh -ec 'cat >config
+    mount -t tmpfs tmpfs /etc/kubernetes/manifests
+    for phase in "control-plane all" "etcd local"; do "$0" init phase $phase --config config >log 2>&1 || { grep -v "^To see the stack" log | tail -n 2 >&2; exit 1; }; done
+    cd /etc/kubernetes/manifests && for file in *.yaml; do echo "${file%.yaml}:"; sed "s/^/  /" "$file"; done' "$program") || exit
+  printf '%s\n' "$made" | yaml_flatten
+)
+
+present_manifests() (
+  for name in $(static_pods); do observe cat "/etc/kubernetes/manifests/$name.yaml" | yaml_flatten | sed "s/^/$name./"; done
+)
+
+# KEPT PRESENT. Prints the lines of the second that the first lacks, whatever their place in a list.
+lines_lost() {
+  printf '%s\n' "$1" = "$2" | awk '$0 == "=" { second = 1; next } { at = index($0, "="); key = substr($0, 1, at - 1) "."; gsub(/\.[0-9]+\./, ".", key)
+    line = substr(key, 1, length(key) - 1) substr($0, at) } !second { kept[line] } second && at && !(line in kept) { print line }'
+}
+
+# Values may be secret, so this prints only the names of flags and fields.
+changed_names() { sed -E 's/\.spec\.containers\.(command|args)=/ /; s/\.spec\.(containers\.)?/ /; s/(\.name|[pP]ath)=/\1 /; s/=.*//' | joined | cut -c 1-350; }
+
+check_manifests() (
+  is_control_plane || not_applicable
+  program=$(command -v kubeadm) || die "kubeadm is not installed."
+  [ -z "$patches" ] || [ -d "$patches" ] || die "The folder $patches, which the setting patches names, does not exist."
+  present=$(present_manifests) && made=$(generated_manifests) || exit
+  # These differ between init and join, or between the releases of kubeadm.
+  usual='\.image=|=--initial-cluster|\.creationTimestamp='
+  [ "$(minor_of "$("$program" version -o short)")" = "$(minor_of "$(echo "$present" | sed -n 's/^kube-scheduler.spec.containers.0.image=.*:v//p')")" ] ||
+    usual="$usual|Probe\.httpGet\.|^etcd.*=--((experimental-)?(initial-corrupt-check|watch-progress)|feature-gates=InitialCorruptCheck=true\$)"
+  lost=$(lines_lost "$made" "$present" | grep -vE "$usual" | changed_names)
+  [ -z "$lost" ] || die "kubeadm would overwrite these settings in /etc/kubernetes/manifests: $lost."
+  added=$(lines_lost "$present" "$made" | grep '\.command=' | grep -vE "$usual" | changed_names)
+  [ -z "$added" ] || die "kubeadm would add these flags, which the manifests do not have now: $added."
+)
+
+# A zero stands for the default. kubeadm sets the runtime's socket, and systemd-resolved's file, for each node.
+check_kubelet_settings() (
+  shared=$(config_map kubelet-config kubelet | yaml_flatten)
+  for file in "${patches:-/nonexistent}"/kubeletconfiguration* /var/lib/kubelet/instance-config.yaml; do
+    [ ! -f "$file" ] || shared=$(printf '%s\n' "$shared"; { json_flatten <"$file" || yaml_flatten <"$file"; } |
+      awk '/^[0-9]+\.path=/ { path = substr($0, index($0, "=") + 2); gsub("/", ".", path) } { sub(/^[0-9]+\.value/, path); print }')
+  done
+  lost=$(lines_lost "$shared" "$(observe cat /var/lib/kubelet/config.yaml | yaml_flatten)" |
+    grep -vE '=(0s)?$|^logging.*=0$|^containerRuntimeEndpoint=|^resolvConf=/run/systemd/resolve/resolv.conf$' | changed_names)
+  [ -z "$lost" ] || die "kubeadm would overwrite these settings in /var/lib/kubelet/config.yaml: $lost."
+)
+
+# The kubelet reads every file whose name does not start with a dot.
+check_manifest_copies() (
+  for file in /etc/kubernetes/manifests/*; do
+    [ ! -f "$file" ] || { json_flatten <"$file" || yaml_flatten <"$file"; } |
+      file=$file awk -F = '{ is[$1] = $2 } END { if ("metadata.name" in is) print is["metadata.namespace"] "/" is["metadata.name"], ENVIRON["file"] }'
+  done | awk '{ pod = $1; sub(/[^ ]* /, "") } pod in first { print first[pod] " and " $0 " both define the pod " pod "."; twice = 1 } { first[pod] = $0 } END { exit twice }'
+)
+
+check_removed_apis() (
+  is_control_plane || not_applicable
+  used=$(observe kube get --raw /metrics | awk -F '"' -v minor="$(minor_of "$target_version")" '/^apiserver_requested_deprecated_apis[{].* 1$/ {
+    for (n = 1; n < NF; n += 2) { name = $n; gsub(/.*[{,]|=/, "", name); is[name] = $(n + 1) }
+    if (split(is["removed_release"], part, ".") && part[2] <= minor + 0) print is["group"] "/" is["version"], is["resource"] }' | joined)
+  [ -z "$used" ] || die "Since this API server started, clients have used APIs that Kubernetes $target_version no longer has: $used."
+)
+
+# COMMAND… Runs it with $program set to the downloaded kubeadm.
+with_next_kubeadm() (
+  program=$(command -v kubeadm)
+  [ "$("$program" version -o short)" != "v$target_version" ] || { "$@"; exit; }
+  for_kubeadm with_next_program "$@"
+)
+
+# COMMAND… kubeadm is installed before the kubelet, so its packages have a folder of their own.
+for_kubeadm() (
+  QUORATE_DIR=$QUORATE_DIR/kubeadm planned_updates=$(printf '%s\n' "${planned_updates-}" | grep -E '^(kubeadm|cri-tools) ' || true)
+  "$@"
+)
+
+for_kubelet() (
+  planned_updates=$(printf '%s\n' "${planned_updates-}" | grep -vE '^(kubeadm|cri-tools) ' || true)
+  "$@"
+)
+
+# VERB. Before the download, $program is still the old kubeadm.
+kubeadm_images() {
+  [ "$("$program" version -o short)" = "v$target_version" ] || return 0
+  configuration=$(node_configuration "$target_version") || return
+  printf '%s\n' "$configuration" | "$program" config images "$1" --config /dev/stdin
+}
+
+# The paths are those of the etcd definition. kubeadm never downgrades etcd.
+check_etcd_step() (
+  [ "$etcd_place" = pod ] || not_applicable
+  now=$(etcd_field version) || fail_unknown "etcd did not report its version."
+  next=$(cluster_setting etcd.local.imageTag)
+  [ -n "$next" ] || next=$(with_next_kubeadm kubeadm_images list 2>/dev/null | sed -n 's|.*/etcd:||p')
+  case $next:$(minor_of "$target_version") in
+    :2[2-9] | :3[0-3]) next=3.5 ;;
+    :3[45]) next=3.6 ;;
+    :*) not_verified "The run asks the new kubeadm for its version of etcd, before any node goes offline." ;;
+  esac
+  next=${next#v}
+  case $next in 3.[0-9]*) ;; *) fail_unknown "The image tag $next does not tell the version of etcd." ;; esac
+  case $(($(minor_of "${next%%-*}") - $(minor_of "$now"))):$now in
+    0:* | -* | 1:3.4.*) exit 0 ;;
+    1:3.5.*) least=3.5.32 ;;
+    1:3.6.*) least=3.6.11 ;;
+    1:*) not_verified "Quorate does not know etcd's rules for an upgrade from $now." ;;
+    *) die "kubeadm would take etcd from $now to $next, but etcd cannot skip a minor version." ;;
+  esac
+  printf '%s\n' "$least" "$now" | sort -CV || die "kubeadm would take etcd from $now to $next, which is safe only from $least on."
+)
+
+# The kubelet has no dry run. It validates everything before it starts, and an invalid value keeps it from getting further.
+try_kubelet() (
+  flags=$(unit_command "$(unit_environment)" | sed 1d)
+  # From 1.35 on, kubeadm removes this flag from its own file.
+  ! grep -q pod-infra-container-image /var/lib/kubelet/kubeadm-flags.env || flags=$(printf '%s\n' "$flags" | grep -v pod-infra-container-image)
+  said=$(printf '%s\n' "$flags" --max-pods=-1 --container-runtime-endpoint=unix:///nonexistent | timeout 30 xargs -d '\n' "$program" 2>&1) || true
+  said=$(printf '%s\n' "$said" | grep -m 1 'command failed' | sed 's/.*"command failed" err="//; s/, path: .*//; s/"$//')
+  case $said in
+    *'configuration, error: invalid configuration: maxPods'*) ;;
+    '') fail_unknown "The kubelet gave no verdict on its configuration." ;;
+    *) die "The kubelet rejects its configuration: $(printf '%s\n' "$said" | sed 's/invalid configuration: maxPods[^],]*//' | cut -c 1-300)" ;;
+  esac
+)
+
+check_platform() (
+  minor=$(minor_of "$target_version")
+  [ "$minor" -lt 35 ] || [ "$(observe stat -fc %T /sys/fs/cgroup)" = cgroup2fs ] || grep -q '^failCgroupV1: *false' /var/lib/kubelet/config.yaml ||
+    die "This host uses cgroup v1, on which a kubelet from 1.35 on does not start."
+  [ "$minor" -lt 38 ] || ! observe own_node | grep -q '"containerd://1\.' || die "Kubernetes $target_version needs containerd 2."
+)
+
+# This covers the nodes that are not connected too.
+check_skew() (
+  is_control_plane || not_applicable
+  minors_max=3
+  behind=$(observe kube get nodes -o 'jsonpath={range .items[*]}{.status.nodeInfo.kubeletVersion} {.metadata.name}{"\n"}{end}' |
+    awk -v least=$(($(minor_of "$target_version") - minors_max)) 'split($1, part, ".") && part[2] < least { print $2 " (" $1 ")" }' | joined)
+  [ -z "$behind" ] || die "These kubelets would be more than $minors_max minor versions behind the API server: $behind."
+)
+
+# A control plane's own components are meant to use its own API server.
+check_endpoint() (
+  planes=$(observe node_addresses -l node-role.kubernetes.io/control-plane)
+  [ "$(echo "$planes" | wc -l)" -gt 1 ] || not_applicable
+  plane_at() {
+    addresses=$(addresses_of "$1")
+    [ "$(echo "$addresses" | wc -l)" -gt 1 ] || echo "$planes" | awk -v address="$addresses" '{ for (n = 2; n <= NF; n++) if ($n == address) print $1 }'
+  }
+  owner=$(plane_at "$kubelet_server")
+  [ "${owner:-$node_name}" = "$node_name" ] || die "The kubelet of $node_name uses only $owner ($kubelet_server), and is cut off while that restarts."
+  is_control_plane || exit 0
+  for url in "$(cluster_setting controlPlaneEndpoint)" "$(kubeconfig_field /etc/kubernetes/admin.conf server)"; do
+    owner=$(plane_at "$url")
+    [ -z "$owner" ] || [ "$owner:${url%%:*}" = "$node_name:https" ] || die "The endpoint $url is the address of $owner alone, so clients lose the API while it restarts."
+  done
+)
+
+# "kubeadm upgrade apply" fails unless a Job of its own completes within 15 s. A dry run shows whether its pod would be admitted.
+check_test_job() (
+  is_control_plane || not_applicable
+  case ,$ignore_preflight_errors, in *,CreateJob,* | *,all,*) not_applicable ;; esac
+  said=$(kube -n kube-system run upgrade-health-check --dry-run=server --restart Never --image "$(cluster_setting imageRepository)/pause" \
+    --overrides '{"spec": {"securityContext": {"runAsUser": 999, "runAsGroup": 999, "runAsNonRoot": true}}}' 2>&1) ||
+    die "The pod of kubeadm's test Job would be refused: $said"
+)
+
+external_authorities() (
+  for file in "$pki/ca" "$pki/front-proxy-ca" $([ "$etcd_place" != pod ] || echo "$pki/etcd/ca"); do [ -e "$file.key" ] || echo "$file.key"; done | joined
+)
+
+# ---------------------------------------------------------------------------------------------------- upgrading
+
+# NAME. The copy has the cluster's keys, so it stays on the host.
+save_configuration() (
+  umask 077
+  copy=$QUORATE_DIR/kubeadm-before-$1.tar
+  tar -cf "$copy.part" --exclude etc/kubernetes/./tmp -C / etc/kubernetes/. "${pki#/}/." $(cd / && ls -d var/lib/kubelet/*.* var/lib/kubelet/pki) &&
+    sync "$copy.part" && mv "$copy.part" "$copy" && echo "Saved in $copy"
+)
+
+# Once kubeadm has been upgraded, the earlier copy is the one that leads back.
+save_before_upgrade() {
+  [ -e "$QUORATE_DIR/kubeadm-before-$target_version.tar" ] && [ "$(kubeadm version -o short)" = "v$target_version" ] || save_configuration "$target_version"
+}
+
+has_image() { { crictl -r "$(runtime_socket)" inspecti "$1" || ctr -n k8s.io images ls -q | grep -xF "$1"; } >/dev/null 2>&1; }
+
+# Without a registry, the images may have been imported.
+pull_images() (
+  wanted=$(kubeadm_images list | grep .) || die "The new kubeadm did not list its images."
+  is_control_plane || wanted=$(echo "$wanted" | grep -E '/(pause|kube-proxy|coredns):')
+  for image in $wanted; do has_image "$image" || { kubeadm_images pull; exit; }; done
+  echo "The images are on this host."
+)
+
+# With --version, a server reads its flags and feature gates, and exits. The pods get none of the host's files.
+try_images() (
+  patience_seconds=180 pod=quorate-trial-$(printf %s "$node_name" | cksum | cut -d ' ' -f 1)
+  made=$(generated_manifests) || exit
+  kube -n kube-system delete pod "$pod" --ignore-not-found --now
+  trap 'kube -n kube-system delete pod "$pod" --now --wait=false' EXIT
+  {
+    printf '%s\n' 'apiVersion: v1' 'kind: Pod' "metadata: {name: $pod}" spec: "  nodeName: \"$node_name\"" '  restartPolicy: Never' '  hostNetwork: true' \
+      '  automountServiceAccountToken: false' '  tolerations: [{operator: Exists}]' '  containers:'
+    for name in $(static_pods); do
+      printf '%s\n' "  - name: $name" "    image: $(printf '%s\n' "$made" | value_of "$name.spec.containers.0.image")" '    command:'
+      printf '%s\n' "$made" | sed -n "s/'/''/g; s/^$name\.spec\.containers\.0\.command\.[0-9]*=\(.*\)/    - '\1'/p"
+      echo '    - --version'
+    done
+  } | kube -n kube-system create --validate=false -f - || exit
+  has_ended() { kube -n kube-system get pod "$pod" -o 'jsonpath={.status.phase} {..waiting.message}' | awk '{ print "The trial pod is " $0 } END { exit !/^(Succeeded|Failed)/ }'; }
+  eventually "$patience_seconds" has_ended || exit
+  [ "$(kube -n kube-system get pod "$pod" -o 'jsonpath={.status.phase}')" != Succeeded ] || exit 0
+  name=$(kube -n kube-system get pod "$pod" -o 'jsonpath={.status.containerStatuses[?(@.state.terminated.exitCode!=0)].name}' | cut -d ' ' -f 1)
+  die "Error: the new $name rejects its flags: $(kube -n kube-system logs "$pod" -c "$name" | grep -iE -m 1 '^error|^E[0-9]|not defined|invalid'). Correct them in the ConfigMap kubeadm-config and in the manifests."
+)
+
+# Prints ID=CLIENT-URL for each other voter.
+other_members() (
+  own=$(etcd_field header.member_id) && lines=$(etcd_members | etcd_member_lines) || die "etcd did not list its members."
+  printf '%s\n' "$lines" | awk -v own="$own" '$2 == "voter" && $1 "" != own { print $1 "=" $4 }'
+)
+
+# ID=CLIENT-URL…
+members_are_healthy() (
+  for member; do
+    endpoint=${member#*=}
+    said=$(etcd_http /health -f 2>&1) || die "The etcd member $endpoint is not healthy: $said"
+  done
+)
+
+etcd_can_stop() (
+  patience_seconds=60
+  [ "$etcd_place" != pod ] || { others=$(other_members) && eventually "$patience_seconds" members_are_healthy $others; }
+)
+
+move_leader() (
+  [ "$(etcd_field leader)" = "$(etcd_field header.member_id)" ] || { echo "This member no longer leads."; exit; }
+  others=$(other_members) && members_are_healthy $others || exit
+  etcd_change maintenance/transfer-leadership "{\"targetID\": \"${others%%=*}\"}" move-leader "$(printf %x "${others%%=*}")"
+)
+
+# COMPONENT. The kubelet starts it again. Deleting its pod would restart nothing, and a manifest that is moved away can be left there.
+end_static_pod() (
+  patience_seconds=10 # an API server would wait for its watchers
+  service_is_active || die "The kubelet is not running, so $1 would not start again."
+  old=$(unit='' process_find "$1") || exit 0
+  echo "Restarting $1"
+  for signal in TERM KILL; do
+    kill -s "$signal" "$old" || true
+    ! eventually "$patience_seconds" test ! -e "/proc/$old" 2>/dev/null || exit 0
+  done
+  die "$1 does not stop."
+)
+
+# COMMAND… kubeadm takes a while to get to etcd, and would then restart it on a bare quorum. So it is suspended whenever another member
+# fails before that, and ended unless the member returns.
+while_quorum_is_safe() (
+  patience_seconds=60 manifest=/etc/kubernetes/manifests/etcd.yaml
+  [ "$etcd_place" = pod ] || exec "$@"
+  others=$(other_members) && before=$(stat -c '%i %z' "$manifest") || exit
+  eventually "$patience_seconds" members_are_healthy $others || exit
+  is_untouched() { [ "$(stat -c '%i %z' "$manifest" 2>&1)" = "$before" ]; }
+  "$@" &
+  child=$!
+  while grep -qs '^State:.[^Z]' "/proc/$child/status" && is_untouched; do
+    members_are_healthy $others || {
+      kill -s STOP "$child"
+      ! is_untouched || eventually "$patience_seconds" members_are_healthy $others ||
+        { kill -s KILL "$child"; die "Error: another etcd member has failed, so kubeadm was stopped before it restarted this one."; }
+      kill -s CONT "$child"
+    }
+    sleep 0.2
+  done
+  # Without its member, the API server would stall its clients, and their nodes would turn not ready. This sends them to the others.
+  is_untouched || end_static_pod kube-apiserver || true
+  wait "$child"
+)
+
+# kubeadm moves a manifest away before it writes the new one, and syncs neither.
+restore_lost_manifests() (
+  for name in $(static_pods); do
+    [ -s "/etc/kubernetes/manifests/$name.yaml" ] || tar -xvf "$QUORATE_DIR/kubeadm-before-$target_version.tar" -C / "etc/kubernetes/./manifests/$name.yaml" || exit
+  done
+)
+
+components_are_healthy() { ! component_health | grep -v '=ok$\|^expired=$'; }
+node_is_ready() { kube wait --for condition=Ready --timeout 5s "node/$node_name"; }
+
+# COMMAND… kubeadm checks CoreDNS even where it is disabled. Its errors are repeated at the end, where the run looks for the cause.
+run_kubeadm() (
+  ignored=$ignore_preflight_errors
+  [ "$(cluster_setting dns.disabled)" != true ] || ignored=${ignored:+$ignored,}CoreDNSUnsupportedPlugins,CoreDNSMigration
+  [ "$ignore_preflight_errors" != all ] || ignored=all
+  { with_manifest_proxy "$@" ${ignored:+--ignore-preflight-errors "$ignored"} 2>&1 && echo "kubeadm has finished."; } | {
+    errors=''
+    while read -r line; do
+      case $line in 'To see the stack trace'* | *'[0;37m'*) continue ;; '[ERROR '* | [Ee]rror*) errors="$errors$line " ;; esac
+      printf '%s\n' "$line"
+      last=$line
+    done
+    [ "${last-}" = "kubeadm has finished." ] || die "${errors:-${last-}}"
+  }
+)
+
+# They include a test Job, so they cannot run while planning. Before 1.32, only "upgrade plan" runs them by themselves.
+kubeadm_checks() {
+  if [ "$(minor_of "$target_version")" -ge 32 ]; then set -- apply phase preflight --yes; else set -- plan; fi
+  run_kubeadm "$program" upgrade "$@" "v$target_version"
+}
+
+# "apply" records the version in the cluster before it has finished, so a file remembers that it must be repeated.
+upgrade_node() (
+  patience_seconds=300 unfinished=$QUORATE_DIR/kubeadm-applying
+  for_kubeadm updates_install
+  set -- node
+  if is_control_plane; then
+    restore_lost_manifests
+    eventually "$patience_seconds" components_are_healthy
+    eventually "$patience_seconds" node_is_ready
+  fi
+  recorded=$(cluster_setting kubernetesVersion | grep .)
+  if [ "$recorded" != "v$target_version" ] || [ -e "$unfinished" ]; then
+    is_control_plane || die "The control plane is still on $recorded. Upgrade it first."
+    set -- apply "v$target_version" --yes
+    touch "$unfinished" && sync "$unfinished"
+  fi
+  run_kubeadm while_quorum_is_safe kubeadm upgrade "$@" ${patches:+--patches "$patches"}
+  rm -f "$unfinished"
+  sync -f /etc/kubernetes
+)
+
+# A new kubelet may restart every container, and so etcd.
+install_kubelet() { for_kubelet updates_install && etcd_can_stop; }
+
+# A kubelet must not be newer than any API server that it reaches.
+api_servers_are_upgraded() (
+  images=$(observe kube -n kube-system get pods -l component=kube-apiserver -o 'jsonpath={range .items[*]}{.spec.nodeName} {.spec.containers[0].image}{"\n"}{end}')
+  behind=$(echo "$images" | grep -v ":v$target_version\$" | cut -d ' ' -f 1 | joined)
+  [ -z "$behind" ] || die "The API server is not yet on $target_version on: $behind."
+)
+
+# ---------------------------------------------------------------------------------------------------- renewing
+
+# COMPONENT
+restart_static_pod() (
+  patience_seconds=360 # the kubelet's longest back-off is 5 min
+  end_static_pod "$1" || exit
+  unit=''
+  eventually "$patience_seconds" process_find "$1" || die "$1 has not started again."
+)
+
+renew_and_restart() (
+  patience_seconds=360
+  save_configuration "renewal-$(date -u +%FT%H%M%S)"
+  kubeadm certs renew all
+  sync -f "$pki"
+  for name in $(static_pods); do
+    [ "$name" != etcd ] || etcd_can_stop
+    restart_static_pod "$name"
+    eventually "$patience_seconds" components_are_healthy
+  done
+)
+
+# The controller manager and the scheduler present theirs as clients, and read them only when they start.
+prove_certificates() (
+  served_certificates | while read -r file url; do
+    shown=$(timeout 5 openssl s_client -connect "${url#*//}" </dev/null 2>/dev/null | openssl x509 -noout -fingerprint -sha256 2>/dev/null) || true
+    [ "$shown" = "$(read_certificate "$file" -fingerprint -sha256)" ] || die "$url does not serve $file."
+    echo "$url serves $file, valid until $(read_certificate "$file" -enddate | cut -d = -f 2)."
+  done || exit
+  for name in admin controller-manager scheduler; do
+    identity=/etc/kubernetes/$name.conf
+    api_get "$api_url/api" -f -o /dev/null || die "The API server does not accept $identity."
+    echo "The API server accepts $identity, valid until $(read_certificate "$identity" -enddate | cut -d = -f 2)."
+  done
+)
+
+# A kubelet renews its own certificate only while that is valid.
+renew_kubelet_certificate() (
+  umask 077
+  made=$(printf '%s\n' "$configuration" | kubeadm kubeconfig user --config /dev/stdin --org system:nodes --client-name "system:node:$node_name") || exit
+  pem=/var/lib/kubelet/pki/kubelet-client-$(date -u +%Y-%m-%d-%H-%M-%S).pem current=/var/lib/kubelet/pki/kubelet-client-current.pem
+  for part in certificate key; do printf '%s\n' "$made" | sed -n "s/.*client-$part-data: //p" | base64 -d; done >"$pem"
+  ln -sf "$pem" "$current"
+  sed -Ei "s#^( *client-(certificate|key))(-data)?:.*#\1: $current#" /etc/kubernetes/kubelet.conf
+)
+
+# No quorum check can pass now, so this restarts no etcd member. etcd and the API server read their certificates at each handshake.
+renew_expired() (
+  expired=$(expired_certificates)
+  [ -n "$expired" ] || { echo "No certificate has expired on this host."; exit; }
+  [ -z "$(external_authorities)" ] || die "The CA is external, so kubeadm cannot renew the certificates."
+  save_configuration "renewal-$(date -u +%FT%H%M%S)"
+  # kubeadm cannot read the cluster's configuration now. It takes the names from the old certificates.
+  configuration=$(kubeadm config print init-defaults | sed "s|^certificatesDir:.*|certificatesDir: $pki|")
+  printf '%s\n' "$configuration" | kubeadm certs renew all --config /dev/stdin
+  ! has_expired "$(kubelet_certificate)" || renew_kubelet_certificate
+  service_restart # which also ends the back-off of the components that have been failing
+  for name in controller-manager scheduler; do
+    case $expired in */$name.conf*) end_static_pod "kube-$name" ;; esac
+  done
+)
