@@ -18,6 +18,7 @@ kubectl() { lab run "${via:-1}" kubectl --kubeconfig /etc/kubernetes/admin.conf 
 cordoned() { kubectl get nodes -o json | jq -r '[.items[] | select(.spec.unschedulable).metadata.name] | join(" ")'; }
 web_pods() { kubectl get pods -l app=web -o name | sort; }
 pid_of() { on "$1" "pgrep -f '^(/usr/bin/)?$2 '"; } # host program
+has_ended() { on "$1" "[ \$(pgrep -fc '^$2') = 0 ]"; } # host command
 edit_config_map() { kubectl -n kube-system get configmap "$1" -o yaml | sed "$2" | kubectl replace -f -; }
 upgrade() { with_stabilisation "$1" upgrade --to "$new" --yes; } # ctl or ctl_start
 
@@ -42,7 +43,7 @@ case_upgrade() {
   pods=$(web_pods)
   lab load
   upgrade ctl
-  expect_output 'Order: (host-[123][^,]*, ){3}host-4'
+  expect_equal "the last kubelet" "$(grep 'Upgrade the kubelet: Done' "$output" | tail -n 1 | cut -d ' ' -f 2)" host-4
   expect_output 'point of no return'
   expect_no_match "the plan has a doubt" -E 'no-handover|simulated run does not' "$output"
   expect_unharmed
@@ -90,7 +91,7 @@ case_interrupted() {
   note "another member hangs after the quorum check, and Quorate is killed"
   on "$second" 'pkill -STOP -x etcd'
   ctl_kill
-  await "kubeadm to be stopped" exits 1 runs_kubeadm "$first"
+  await "kubeadm to be stopped" has_ended "$first" 'kubeadm upgrade'
   expect_equal "the etcd process of host-$first" "$(pid_of "$first" etcd)" "$member"
   on "$second" 'pkill -CONT -x etcd'
   await_healthy
@@ -107,7 +108,7 @@ case_interrupted() {
 
   note "Quorate is killed while kubeadm works"
   await "the first API server" has_new_api_manifest "$first"
-  await "the end of kubeadm" exits 1 runs_kubeadm "$first"
+  await "the end of kubeadm" has_ended "$first" 'kubeadm upgrade'
   await "the second node" runs_kubeadm "$second"
   ctl_kill
   ctl run resume
@@ -156,7 +157,7 @@ settings_on_hosts() {
   on_each '2 4' 'cd /etc/kubernetes; mkdir patches; sed -i "s|^node: {|&patches: {directory: $PWD/patches}, |" upgrade.yaml
     echo "maxPods: 200" >patches/kubeletconfiguration.yaml
     echo "[{op: add, path: /spec/containers/0/command/-, value: --quota-backend-bytes=4000000000}]" >patches/etcd+json.yaml'
-  await "the former API server" exits 1 on 1 'pgrep -f "^kube-apiserver .*runtime-config"'
+  await "the former API server" has_ended 1 'kube-apiserver .*runtime-config'
   await_healthy
 }
 
@@ -189,7 +190,7 @@ removed_feature_gate() {
   await "the edited schedulers" on_each "$planes" 'pgrep -f "^kube-scheduler .*feature-gates"'
   await_healthy
   exits 1 upgrade ctl
-  expect_stop '.*' "new kube-scheduler rejects.*${gate%=*}"
+  expect_stop operation-failed "Cause: .*new kube-scheduler rejects.*${gate%=*}"
   cancel_failed_run
   expect_blocking configuration:4 "${gate%=*}"
   expect_version "$old"

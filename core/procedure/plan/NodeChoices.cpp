@@ -101,19 +101,6 @@ Result<std::vector<NodeId>> qualified(const NodeChoice& choice, const Plan& plan
     return nodes;
 }
 
-/// Where each kind has blocks of its own, such as control planes and workers, they set the order.
-void orderByKind(Plan& plan, const Procedure& procedure)
-{
-    const auto firstBlockOf = [&](const NodeId& node) {
-        return std::ranges::find_if(procedure.blocks, [&](const Block& block) {
-            return block.kind == BlockKind::EachNode
-                   && (block.nodes.kinds.isEmpty()
-                       || block.nodes.kinds.contains(kindOf(plan.kinds, node).id));
-        });
-    };
-    std::ranges::stable_sort(plan.order, {}, firstBlockOf);
-}
-
 /// What the cluster lacks; empty if it meets the requirements.
 Result<Text> unmetRequirement(const Requirements& needs, const ClusterSnapshot& snapshot,
                               bool skipsSilent)
@@ -246,7 +233,6 @@ Result<void> narrowOrder(Plan& plan, const Procedure& procedure, const ClusterSn
                           .arg(procedure.title, Text::list(names)),
                       Text::tr("Choose other nodes or another procedure"));
     }
-    orderByKind(plan, procedure);
     // An upgrade keeps them, so that the operator is told which nodes stay on the old version.
     if (!procedure.needsPackage && procedure.targetFrom.isEmpty()) {
         std::erase_if(plan.order, isLeftOut);

@@ -492,7 +492,7 @@ try_images() (
   patience_seconds=180 pod=quorate-trial-$(printf %s "$node_name" | cksum | cut -d ' ' -f 1)
   made=$(generated_manifests) || exit
   kube -n kube-system delete pod "$pod" --ignore-not-found --now
-  trap 'kube -n kube-system delete pod "$pod" --now --wait=false' EXIT
+  trap 'kube -n kube-system delete pod "$pod" --now --wait=false >/dev/null' EXIT
   {
     printf '%s\n' 'apiVersion: v1' 'kind: Pod' "metadata: {name: $pod}" spec: "  nodeName: \"$node_name\"" '  restartPolicy: Never' '  hostNetwork: true' \
       '  automountServiceAccountToken: false' '  tolerations: [{operator: Exists}]' '  containers:'

@@ -120,7 +120,7 @@ poll:
     member: host-2
     members: []
     problems: []
-    reason: "These certificates have expired: admin.conf, controller-manager.conf, apiserver-etcd-client.crt, apiserver-kubelet-client.crt, apiserver.crt, healthcheck-client.crt, peer.crt, server.crt, front-proxy-client.crt, scheduler.conf, kubelet-client-current.pem."
+    reason: "11 certificates have expired."
     rebootNeeded: false
     roles: []
     services:
