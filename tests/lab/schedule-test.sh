@@ -21,7 +21,9 @@ adds core/platform/kubernetes/CMakeLists.txt 'kubernetes_integration kubernetes_
 
 for system in "$here"/../../resources/systems/*/; do
   path=resources/systems/$(basename "$system")/system.yaml
-  expect "the number of tests for $path" "$("$here/affected.sh" <<<"$path" | wc -l)" 1
+  count=1
+  [[ $path != */kubeadm/* ]] || count=0 # its lab is too slow for CI, where recordings cover the definition
+  expect "the number of tests for $path" "$("$here/affected.sh" <<<"$path" | wc -l)" "$count"
 done
 
 # The list has no line for the rare cases of a program, nor for the test that builds Kubernetes.

@@ -122,7 +122,7 @@ control_plane_facts() {
     "cert-file=$(manifest_flag kube-apiserver etcd-certfile)" "key-file=$(manifest_flag kube-apiserver etcd-keyfile)" \
     "controller-manager-url=$(health_url kube-controller-manager 10257)" "scheduler-url=$(health_url kube-scheduler 10259)"
   served_certificates | sed 's/^/served=/'
-  identity=/etc/kubernetes/admin.conf api_get "$api_url/version" -f >/dev/null 2>&1 || return 0
+  (identity=/etc/kubernetes/admin.conf api_get "$api_url/version" -f) >/dev/null 2>&1 || return 0
   echo "members=$(node_addresses --request-timeout 5s | awk -v own="$node_name" '$1 != own && NR <= 65 { print $2 }' | xargs)"
 }
 
