@@ -27445,7 +27445,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Keine CA ist abgelaufen</translation>
     </message>
     <message>
-        <source>kubeadm does not renew a CA. Follow &quot;Manual Rotation of CA Certificates&quot; in the Kubernetes documentation.</source>
+        <source>kubeadm does not renew a CA. Follow &quot;Manual Rotation of CA Certificates&quot; on kubernetes.io.</source>
         <translation>kubeadm erneuert keine CA. Folgen Sie „Manual Rotation of CA Certificates“ in der Kubernetes-Dokumentation.</translation>
     </message>
     <message>

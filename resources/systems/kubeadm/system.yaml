@@ -208,7 +208,7 @@ preflight:
   valid-ca:
     title: No CA has expired
     run: certificates_valid "$pki"/*ca.crt "$ca_file"
-    cure: kubeadm does not renew a CA. Follow "Manual Rotation of CA Certificates" in the Kubernetes documentation.
+    cure: kubeadm does not renew a CA. Follow "Manual Rotation of CA Certificates" on kubernetes.io.
     before: [renew]
 
 recovery:
