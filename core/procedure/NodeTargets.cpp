@@ -56,4 +56,18 @@ QString targetsText(const Plan& plan)
     return texts.isEmpty() ? plan.targetVersion.toString() : texts.join(QStringLiteral(", "));
 }
 
+std::vector<NodeId> orderOfTurns(const Plan& plan)
+{
+    std::vector<NodeId> nodes = plan.order;
+    auto unplaced = nodes.begin();
+    for (const PlanStep& step : plan.steps) {
+        const auto node =
+            step.group != 0 ? std::find(unplaced, nodes.end(), step.node) : nodes.end();
+        if (node != nodes.end()) {
+            unplaced = std::rotate(unplaced, node, std::next(node));
+        }
+    }
+    return nodes;
+}
+
 } // namespace quorate::procedure

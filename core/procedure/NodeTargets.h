@@ -22,5 +22,8 @@ inline constexpr QLatin1String kNewRevision("new-revision");
 /// The targets of the nodes that the plan covers: "3.4.23", or "3.4.23, 3.4.30". It includes the
 /// revision if nothing else changes.
 [[nodiscard]] QString targetsText(const Plan& plan);
+/// The plan's nodes by their first turn. `Plan::order` holds only within each block, and blocks may
+/// take one kind of node after another.
+[[nodiscard]] std::vector<NodeId> orderOfTurns(const Plan& plan);
 
 } // namespace quorate::procedure

@@ -99,8 +99,9 @@ Error notInRepository(const VersionOffer& offer, const QString& wanted, const QS
                           .arg(visibleText(line.section(u':', -1)),
                                visibleText(line.section(u':', 0, -2)), Text::list(hosts)));
     }
-    const QString from = seriesOf(offer.installed.first(), 2);
-    const QString to = seriesOf(wanted, 2);
+    constexpr int kTiedNumbers = 2; // as the hosts look for them in their sources
+    const QString from = seriesOf(offer.installed.first(), kTiedNumbers);
+    const QString to = seriesOf(wanted, kTiedNumbers);
     Error error = notAvailable(offer, why);
     if (!places.isEmpty() && from != to && bestMatch(offer.available, to).isEmpty()) {
         error.cure =

@@ -3,6 +3,7 @@
 
 #include "core/base/PlainFile.h"
 #include "core/procedure/Duration.h"
+#include "core/procedure/NodeTargets.h"
 #include "core/procedure/plan/NoReturn.h"
 #include "core/procedure/plan/PlanSummary.h"
 #include "core/procedure/plan/PlannedUpdates.h"
@@ -57,7 +58,8 @@ QString whatChanges(const Plan& plan)
                      .arg(std::ranges::count_if(updates, isSecurity));
     }
     QStringList nodes;
-    std::ranges::transform(plan.order, std::back_inserter(nodes), &NodeId::value);
+    std::ranges::transform(procedure::orderOfTurns(plan), std::back_inserter(nodes),
+                           &NodeId::value);
     if (const qsizetype more = nodes.size() - kNodesNamedMax; more > 1) {
         nodes = nodes.first(kNodesNamedMax) << u"%1 more (see the runbook)"_qs.arg(more);
     }

@@ -81,12 +81,13 @@ Text waitingFor(const Plan& plan, const RunState& state, const PlanStep& step, T
 }
 
 /// The Look stage is usually too brief to mention, and a pause gives its own reason.
-Text heldUpBy(const RunState& state, TimePoint now)
+Text heldUpBy(const RunState& state, const Text& waitingFor, TimePoint now)
 {
-    const bool isQuiet =
-        state.stage == Stage::Look
-        && (state.phase == RunPhase::Paused || now - state.stageSince < kUnplannedSilence);
-    return isQuiet ? Text() : state.live.memory.missing;
+    const Text& missing = state.live.memory.missing;
+    if (state.phase == RunPhase::Paused || now - state.stageSince < kUnplannedSilence) {
+        return state.stage == Stage::Look ? Text() : missing;
+    }
+    return state.stage == Stage::Preflight && missing.isEmpty() ? waitingFor : missing;
 }
 
 StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoint now)
@@ -144,7 +145,7 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
         if (view.state != StepState::Failed) {
             view.result = state.stage == Stage::Verify ? Text() : view.result; // not proved yet
             view.waitingFor = waitingFor(plan, state, step, now);
-            view.heldUpBy = heldUpBy(state, now);
+            view.heldUpBy = heldUpBy(state, view.waitingFor, now);
         }
         view.limitAt = state.phase == RunPhase::Paused || state.stage == Stage::Window
                            ? std::nullopt
@@ -486,7 +487,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.startedAt = state.startedAt;
     view.endedAt = state.endedAt;
     view.stepCount = static_cast<int>(plan.steps.size());
-    view.order = plan.order;
+    view.order = procedure::orderOfTurns(plan);
     view.rollsBack = plan.rollsBack;
     view.repairs = plan.policy.repairs;
     view.isUpgrade =

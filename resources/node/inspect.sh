@@ -10,8 +10,11 @@ q_check() { # MARKER NAME SCRIPT; like q_answer in session.sh
 # NAME SCRIPT. It uses resources/standard/unknown.sh.
 q_run_check() {
   [ -z "$q_broken" ] || (fail_unknown "$q_broken") || return
-  export q_unknowns="${q_folder:+$q_folder/unknown.$1}"
-  if command -v timeout >/dev/null; then timeout -k 2 "$q_seconds" sh -ec "$2"; else sh -ec "$2"; fi
+  export q_unknowns="${q_folder:+$q_folder/unknown.$1}" q_request_seconds=6 # a poll's requests get 2 s
+  set -- sh -ec "$2"
+  ! nice true 2>/dev/null || set -- nice "$@" # all checks start at once, and must not starve the service or its polls
+  ! command -v timeout >/dev/null || set -- timeout -k 2 "$q_seconds" "$@"
+  "$@"
   status_unless_unknown $?
 }
 

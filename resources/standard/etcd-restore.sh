@@ -10,7 +10,7 @@ etcd_snapshot_intact() {
 
 # FILE. etcdctl may run as another user, so it starts in an open folder inside a closed one.
 etcd_snapshot_with_etcdctl() (
-  closed=$(mktemp -d "$1.XXXXXX")
+  closed=$(mktemp -d "$1.XXXXXX") || exit
   trap 'rm -rf "$closed"' EXIT
   mkdir -m 777 "$closed/open" && cd "$closed/open" && etcd_ctl snapshot save db && mv db .. && [ ! -L ../db ] && mv ../db "$1"
 )

@@ -6,7 +6,7 @@
 etcd_http() (
   url=${http_endpoint:-$endpoint}$1
   shift
-  exec curl -q -gsS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "${key_file:-$cert_file}"} "$@" --url "$url"
+  exec curl -q -gsS -m "${q_request_seconds:-2}" --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "${key_file:-$cert_file}"} "$@" --url "$url"
 )
 
 # etcdctl refuses a flag whose variable is also set.

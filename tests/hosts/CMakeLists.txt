@@ -21,8 +21,8 @@ function(quorate_host_tests script)
     if(script STREQUAL mss) # its stand-in needs the Kubernetes of the other lab
       set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED lab)
     endif()
-    if(name MATCHES kubeadm) # kubeadm alone needs three minutes for each control plane
-      set_tests_properties(${name} PROPERTIES TIMEOUT 2400)
+    if(name MATCHES kubeadm) # it needs both slots, and kubeadm takes three minutes for each control plane
+      set_tests_properties(${name} PROPERTIES TIMEOUT 2400 RESOURCE_GROUPS labs:2)
     endif()
     file(APPEND ${quorate_test_list} "${name} integration quoratectl\n")
   endforeach()

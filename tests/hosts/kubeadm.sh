@@ -40,10 +40,12 @@ case_upgrade() {
   start_kubernetes 4 node
   ctl discover --ssh-config lab/ssh_config host-2
   expect_output 'connect --system kubeadm.* host-2 host-1 host-3 host-4'
+  expect_equal "the first proposal" "$(grep -om 1 'connect --system [a-z]*' "$output")" 'connect --system kubeadm'
   pods=$(web_pods)
   lab load
   upgrade ctl
   expect_equal "the last kubelet" "$(grep 'Upgrade the kubelet: Done' "$output" | tail -n 1 | cut -d ' ' -f 2)" host-4
+  expect_output 'Order: .*\(leader\), host-4'
   expect_output 'point of no return'
   expect_no_match "the plan has a doubt" -E 'no-handover|simulated run does not' "$output"
   expect_unharmed
@@ -162,7 +164,7 @@ settings_on_hosts() {
 }
 
 objects_in_cluster() {
-  local image=localhost:5000/pause:3.10 name
+  local image=localhost:5000/pause:3.10 socket=kubeadm.alpha.kubernetes.io/cri-socket=unix:///var/run name
   pin() { echo "{\"spec\": {\"nodeSelector\": {\"kubernetes.io/hostname\": \"host-$1\"}}}"; }
   kubectl create namespace shop
   for name in 2 4; do
@@ -173,11 +175,13 @@ objects_in_cluster() {
   kubectl -n shop create poddisruptionbudget stuck --selector app=on-4 --min-available 1
   kubectl -n shop run bare --image "$image" --overrides "$(pin 3)"
   kubectl -n kube-system create quota none --hard pods=1
+  kubectl annotate --overwrite node host-4 "$socket/dockershim.sock"
   edit_config_map kubeadm-config 's/imageTag/#&/; s/10.78.0.1:/10.78.0.11:/'
-  expect_blocking "$(echo drain:{2,3,4} {endpoint,etcd-step,test-job}:{1,2,3})" 'shop/strict allows no disruption' 'shop/stuck .*no other node' \
-    shop/bare 'etcd from 3.5.* to 3.6' 'address of host-1 alone' 'exceeded quota'
+  expect_blocking "$(echo drain:{2,3,4} {endpoint,etcd-step}:{1,2,3} runtime-socket:4 test-job:{1,2,3})" 'shop/strict allows no disruption' \
+    'shop/stuck .*no other node' dockershim shop/bare 'etcd from 3.5.* to 3.6' 'address of host-1 alone' 'exceeded quota'
   edit_config_map kubeadm-config 's/#imageTag/imageTag/; s/10.78.0.11:/10.78.0.1:/'
   kubectl -n kube-system delete quota none
+  kubectl annotate --overwrite node host-4 "$socket/containerd/containerd.sock"
   kubectl -n shop delete deployment,poddisruptionbudget,pod --all
 }
 

@@ -78,6 +78,25 @@ STAND_INS
   refuses 'containerd 2' check_platform
 }
 
+test_kubeadm_skew() {
+  use_definition kubeadm <<'STAND_INS'
+kube() { printf '%s\n' 'v1.33.4 new' 'v1.30.9 old'; }
+STAND_INS
+  kind=control-plane target_version=1.33.5
+  succeeds check_skew
+  target_version=1.34.3
+  refuses 'server: old (v1.30.9)\.' check_skew
+}
+
+test_snapshot_needs_its_folder() {
+  use_definition etcd <<'STAND_INS'
+has_etcdctl() { :; }
+mkdir() { touch went-on; false; }
+STAND_INS
+  refuses mktemp etcd_snapshot_save missing/db
+  [ ! -e went-on ] || fail "the snapshot would be written elsewhere"
+}
+
 test_citus_group() {
   use_definition patroni <<'STAND_INS'
 process_find() { echo $$; }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Hosts of different kinds, from the output of their polls to simulated runs.
 #include "core/procedure/check/Checks.h"
+#include "core/procedure/plan/PlanSummary.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/run/SnapshotJson.h"
 #include "core/simulate/Driver.h"
@@ -278,6 +279,16 @@ TEST_F(Kinds, EachSelectsByKindAndRole)
     EXPECT_EQ(planned(each("restart", "kinds: [lerner], ")).error().code, u"bad-procedure"_qs);
     options.nodes = {host(1), host(2)};
     EXPECT_EQ(planned(each("restart", "kinds: [member], ")).error().code, u"wrong-cluster"_qs);
+}
+
+TEST_F(Kinds, TheSummaryListsTheNodesAsTheirTurnsCome)
+{
+    connect("witness member member");
+    const auto plan =
+        planned(each("restart", "kinds: [member], ") + each("restart", "kinds: [witness], "));
+    EXPECT_TRUE(procedure::summarise(plan.value(), {})
+                    .order.english()
+                    .startsWith(u"%1, %2, %3"_qs.arg(host(2).value, host(3).value, host(1).value)));
 }
 
 TEST_F(Kinds, ANodeThatCannotBeAskedIsUnknown)

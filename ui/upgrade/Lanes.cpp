@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/procedure/NodeTargets.h"
 #include "ui/common/Format.h"
 #include "ui/upgrade/PhaseGroups.h"
 
@@ -133,7 +134,7 @@ LaneChartData lanesOf(const procedure::Plan& plan, const std::optional<NodeId>& 
                       TimePoint start)
 {
     LanesBuilder builder;
-    builder.addLanes(plan.order, leader);
+    builder.addLanes(procedure::orderOfTurns(plan), leader);
     LaneChartData& data = builder.data;
     start = std::max(start, plan.window.earliestStart.value_or(start));
     data.start = start;

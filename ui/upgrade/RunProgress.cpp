@@ -111,9 +111,15 @@ void RunProgress::showRun(service::RunViewPtr view)
     const auto* cluster = m_context.clusters.service(m_view->cluster.id);
     m_lines->renameColumn(QStringLiteral("name"),
                           !groups.empty() && groups.front().isNamed ? tr("Phase") : tr("Node"));
-    m_lines->setRows(progressLines(*m_view, cluster != nullptr ? cluster->status().get() : nullptr,
-                                   m_context.clock.now()));
+    const std::vector<ProgressLine> lines = progressLines(
+        *m_view, cluster != nullptr ? cluster->status().get() : nullptr, m_context.clock.now());
+    m_lines->setRows(lines);
     m_nodes->fitHeight(std::clamp(m_lines->rowCount(), 1, kProgressRowsMax));
+    if (before == nullptr || before->stepNumber != m_view->stepNumber) {
+        const auto line =
+            std::ranges::find(lines, run::currentStepId(*m_view), &ProgressLine::step);
+        m_nodes->scrollTo(m_nodes->model()->index(int(line - lines.begin()), 0));
+    }
     m_nodes->parentWidget()->setVisible(m_lines->rowCount() > 0);
     m_availability->setAvailability(run::availabilityOf(*m_view, m_context.clock.now()));
     m_availability->parentWidget()->setVisible(!m_availability->isHidden());

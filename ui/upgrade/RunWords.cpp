@@ -5,6 +5,7 @@
 #include "core/service/run/Rollback.h"
 #include "ui/cluster/ScheduleText.h"
 #include "ui/common/Format.h"
+#include "ui/upgrade/PhaseGroups.h"
 #include "ui/upgrade/RunPage.h"
 
 #include <algorithm>
@@ -119,6 +120,15 @@ bool canEndAndPlan(const run::RunView& view)
 QString runTitleText(const run::RunView& view)
 {
     const QString title = run::shortTitle(view.title).translated();
+    const std::vector<PhaseGroup> phases = phaseGroups(view.steps);
+    const auto phase = std::ranges::find_if(phases, [&view](const PhaseGroup& group) {
+        return group.isNamed && group.contains(std::size_t(view.stepNumber) - 1);
+    });
+    if (phase != phases.end() && !run::isEnded(view.phase)) { // a node may have several turns
+        return RunPage::tr("%1: phase %2 of %3")
+            .arg(title, QString::number(phase - phases.begin() + 1),
+                 QString::number(phases.size()));
+    }
     const auto place = std::ranges::find(view.order, view.nodeOut.value_or(NodeId()));
     return run::isEnded(view.phase) || place == view.order.end() || view.order.size() < 2
                ? title
@@ -139,8 +149,12 @@ QString runStateText(const run::RunView& view, TimePoint now)
         return {};
     }
     const run::StepView* step = run::currentStep(view);
+    const bool isPastReturn = std::ranges::any_of(view.steps, [](const run::StepView& each) {
+        return each.isPointOfNoReturn && each.attempts > 0;
+    });
     return dotted(
         {view.nodesDown.empty() ? QString() : RunPage::tr("Planned outage"),
+         isPastReturn ? RunPage::tr("Point of no return reached") : QString(),
          timeLeftText(view, now),
          localTimes(Text::sentences(
                         {view.sentence, step != nullptr && !step->node ? step->heldUpBy : Text()})

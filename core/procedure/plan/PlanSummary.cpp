@@ -82,7 +82,7 @@ Text orderOfPlan(const Plan& plan, const std::optional<NodeId>& leader)
                                                    owner != nullptr ? Text::fromData(owner->role)
                                                                     : Text::tr("leader"));
     TextList nodes;
-    for (const NodeId& node : plan.order) {
+    for (const NodeId& node : orderOfTurns(plan)) {
         nodes.append(node == leader ? named : Text(node.value));
     }
     const bool skipsLeader =

@@ -160,7 +160,7 @@ std::vector<ChangeStep> withDuties(const Context& context, ClusterService& clust
                         .whom = step.whom};
         if (duty.slot <= HostDuty::Slot::Drain) {
             made.leaving = step.leaving;
-            made.precheck = step.precheck;
+            made.precheck = steps.empty() ? step.precheck : nullptr;
             steps.push_back(made);
             continue;
         }

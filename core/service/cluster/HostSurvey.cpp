@@ -112,6 +112,12 @@ Result<HostSurvey> withSightings(HostSurvey survey,
             survey.absent.append(sought[index]->id);
         }
     }
+    // What runs in a container is usually a part of another system, as etcd is of Kubernetes.
+    std::stable_partition(survey.found.begin(), survey.found.end(), [](const FoundSystem& system) {
+        const auto& settings = system.report.findings.settings;
+        const auto origin = settings.find(QStringLiteral("installed-by"));
+        return origin == settings.end() || origin->second != u"container";
+    });
     if (survey.found.empty() && survey.absent.isEmpty() && !sightings.empty()) {
         return fail(sightings.front().error());
     }

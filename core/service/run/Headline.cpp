@@ -85,11 +85,20 @@ Text toleranceOf(const quorum::Assessment& now)
                : Text::tr("One more failure will stop the cluster");
 }
 
+/// A node that is not ready can keep a role, such as its vote.
+bool addsToTolerance(const ClusterStatus& status, const NodeId& id)
+{
+    const NodeRecord* node = status.snapshot->node(id);
+    return status.assessment.verdictOf(id)->state == quorum::VoterState::Ready
+           || (status.assessment.margin > 0 && node != nullptr && node->isReachable() && node->last
+               && !node->last->self.roles.isEmpty());
+}
+
 /// Work that may take a node away at any time.
 Text workWarning(const ClusterStatus& status, const RunViewPtr& active)
 {
     const auto taken = voterTakenBy(active, status);
-    if (!taken || status.assessment.verdictOf(*taken)->state != quorum::VoterState::Ready) {
+    if (!taken || !addsToTolerance(status, *taken)) {
         return otherWorkWarning(status);
     }
     return (active->phase == run::RunPhase::Paused
@@ -157,8 +166,8 @@ Headline headlineOf(const ClusterStatus& status, const RunViewPtr& active)
         return {state, head, Text::sentences({work, why, absent})};
     }
     // With a problem or work in progress, the count does not tell how many failures are tolerated.
-    const bool isCountEnough =
-        now.service.headline.isEmpty() && (work.isEmpty() || !absent.isEmpty());
+    const bool isCountEnough = now.service.headline.isEmpty()
+                               && (work.isEmpty() || (!absent.isEmpty() && now.margin <= 0));
     return {work.isEmpty() ? state : ClusterState::AtRisk, servingInOwnWords(status),
             Text::sentences(
                 {work, now.service.headline, absent, isCountEnough ? toleranceOf(now) : Text()})};

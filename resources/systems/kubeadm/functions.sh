@@ -28,7 +28,7 @@ read_certificate() {
 # URL OPTION… Asks as the kubelet, or as $identity. A worker may have no kubectl, and curl starts ten times as fast.
 api_get() (
   identity=${identity:-/etc/kubernetes/kubelet.conf}
-  exec curl -q -gsS -m 2 --noproxy '*' --cacert "$pki/ca.crt" --cert /dev/fd/7 --key /dev/fd/8 "$@" 7<<CERTIFICATE 8<<KEY
+  exec curl -q -gsS -m "${q_request_seconds:-2}" --noproxy '*' --cacert "$pki/ca.crt" --cert /dev/fd/7 --key /dev/fd/8 "$@" 7<<CERTIFICATE 8<<KEY
 $(kubeconfig_pem "$identity" client-certificate)
 CERTIFICATE
 $(kubeconfig_pem "$identity" client-key)
@@ -414,6 +414,17 @@ try_kubelet() (
     '') fail_unknown "The kubelet gave no verdict on its configuration." ;;
     *) die "The kubelet rejects its configuration: $(printf '%s\n' "$said" | sed 's/invalid configuration: maxPods[^],]*//' | cut -c 1-300)" ;;
   esac
+)
+
+# kubeadm does not ask the kubelet which runtime it uses. It has a record of its own, which a change of the runtime leaves behind.
+check_runtime_record() (
+  record=/var/lib/kubelet/instance-config.yaml key=kubeadm.alpha.kubernetes.io/cri-socket
+  if [ -e "$record" ]; then
+    socket=$(yaml_flatten <"$record" | value_of containerRuntimeEndpoint)
+  else
+    record="the annotation $key" socket=$(observe own_node | sed -n "s|.*\"$key\":\"\([^\"]*\).*|\1|p")
+  fi
+  [ -S "${socket#unix://}" ] || die "kubeadm would not find the container runtime: $record names ${socket:-no socket}, but the kubelet uses $(runtime_socket)."
 )
 
 check_platform() (

@@ -29,7 +29,7 @@ obligations:
 steps:
   - on-nodes:
       steps:
-        - {do: run, action: download-version, title: Download the packages, expected: 10 s, limit: 60 min}
+        - {do: run, action: download-version, phase: Prepare, title: Download the packages, expected: 10 s, limit: 60 min}
   - on-nodes:
       steps:
         - {do: run, action: pull-images, title: Pull the images, expected: 20 s, limit: 60 min}
@@ -47,20 +47,18 @@ steps:
   - each:
       kinds: [control-plane]
       steps:
-        - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
+        - {do: checks, phase: "Control plane on {node}", title: Check the cluster, expected: 2 s, limit: 2 min}
         - {do: gate, title: Check that the node can go offline, expected: 2 s, limit: 2 min}
         - {do: run, action: hand-over, when: leader, title: Move the leadership to another member, expected: 2 s, limit: 5 min}
         - {do: run, action: drain-for-work, opens: plane-drained, retry: {attempts-max: 2}, title: Drain the node, expected: 30 s, limit: 1 h}
         - {do: run, action: upgrade-control-plane, point-of-no-return: true, title: Upgrade the control plane, expected: 3 min, limit: 40 min}
         - {do: wait-back, title: Wait until the node is healthy, expected: 1 min, limit: 10 min}
         - {do: run, action: end-drain, closes: plane-drained, title: Uncordon the node, expected: 2 s, limit: 10 min}
-  - on-one:
-      steps:
-        - {do: run, action: api-servers-upgraded, title: Check that every API server is upgraded, expected: 1 s, limit: 2 min}
   - each:
       kinds: [control-plane]
       steps:
-        - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
+        - {do: checks, phase: "Kubelet on {node}", title: Check the cluster, expected: 2 s, limit: 2 min}
+        - {do: run, action: api-servers-upgraded, title: Check that every API server is upgraded, expected: 1 s, limit: 2 min}
         - {do: gate, title: Check that the node can go offline, expected: 2 s, limit: 2 min}
         - {do: run, action: hand-over, when: leader, title: Move the leadership to another member, expected: 2 s, limit: 5 min}
         - {do: run, action: drain-for-work, opens: drained, retry: {attempts-max: 2}, title: Drain the node, expected: 30 s, limit: 1 h}
@@ -70,7 +68,8 @@ steps:
   - each:
       kinds: [worker]
       steps:
-        - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
+        - {do: checks, phase: "Kubelet on {node}", title: Check the cluster, expected: 2 s, limit: 2 min}
+        - {do: run, action: api-servers-upgraded, title: Check that every API server is upgraded, expected: 1 s, limit: 2 min}
         - {do: gate, title: Check that the node can go offline, expected: 2 s, limit: 2 min}
         - {do: run, action: upgrade-worker, title: Upgrade the kubelet's configuration, expected: 10 s, limit: 15 min}
         - {do: run, action: drain-for-work, opens: worker-drained, retry: {attempts-max: 2}, title: Drain the node, expected: 30 s, limit: 1 h}
@@ -79,4 +78,4 @@ steps:
         - {do: run, action: end-drain, closes: worker-drained, title: Uncordon the node, expected: 2 s, limit: 10 min}
   - once:
       steps:
-        - {do: checks, title: Run the final cluster check, expected: 2 s, limit: 2 min}
+        - {do: checks, phase: Finish, title: Run the final cluster check, expected: 2 s, limit: 2 min}

@@ -151,6 +151,11 @@ preflight:
     run: check_kubelet_settings
     cure: Add them to the ConfigMap kubelet-config, or name a folder with patches in the setting patches.
     before: [upgrade-control-plane, upgrade-worker]
+  runtime-socket:
+    title: kubeadm finds the container runtime
+    run: check_runtime_record
+    cure: Enter the kubelet's socket there.
+    before: [upgrade-control-plane, upgrade-worker]
   removed-apis:
     title: No client uses an API that the new version removes
     run: check_removed_apis

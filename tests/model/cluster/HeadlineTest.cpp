@@ -72,6 +72,20 @@ TEST(Headline, NeverPromisesMoreThanTheHostsShow)
     }
 }
 
+TEST(Headline, DoesNotCountOnTheRoleOfANodeThatARunHasTaken)
+{
+    ClusterStatus status = statusWith(fixtures::proxyPair().identity, {Up, Up, Stopped});
+    auto view = std::make_shared<run::RunView>();
+    view->nodeOut = status.snapshot->nodes.back().id;
+    EXPECT_TRUE(headlineOf(status, view).rest.english().contains(u"Survives"));
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    if (auto& seen = snapshot->nodes.back().last) {
+        seen->self.roles.append(u"etcd member"_qs);
+    }
+    status.snapshot = snapshot;
+    EXPECT_FALSE(headlineOf(status, view).rest.english().contains(u"Survives"));
+}
+
 TEST(Headline, AssumesAnOutageIfNoRespondingNodeServes)
 {
     ClusterStatus status = statusWith(fixtures::proxyPair().identity, {Silent, Silent, Stopped});

@@ -10,6 +10,7 @@
 #include "ui/upgrade/PlanFacts.h"
 #include "ui/upgrade/ProgressTable.h"
 #include "ui/upgrade/RunPage.h"
+#include "ui/upgrade/RunWords.h"
 #include "ui/upgrade/UpgradePane.h"
 
 #include <QAction>
@@ -550,6 +551,22 @@ TEST_F(RunPageTest, AFailedCheckMarksTheNodeOnWhichItFailed)
     const auto lines = progressLines(view, nullptr, fixtures::sceneTime());
     EXPECT_EQ(lines.at(0).now.tone, Tone::Warn);
     EXPECT_EQ(lines.at(1).now.tone, Tone::Muted);
+}
+
+TEST_F(RunPageTest, CountsNamedPhasesAndShowsThePointOfNoReturn)
+{
+    auto view = fixtures::runAtNodeTwo();
+    run::StepView& step = view.steps.at(std::size_t(view.stepNumber) - 1);
+    view.steps.front().namedPhase = u"Server on node-2"_qs;
+    step.namedPhase = u"Agent on node-2"_qs;
+    EXPECT_TRUE(runTitleText(view).endsWith(u"phase 2 of 2"));
+    for (run::StepView& each : view.steps) {
+        each.isPointOfNoReturn = &each == &step;
+    }
+    for (const int attempts : {0, 1}) {
+        step.attempts = attempts;
+        EXPECT_EQ(runStateText(view, fixtures::sceneTime()).contains(u"no return"), attempts > 0);
+    }
 }
 
 TEST_F(RunPageTest, TheTabsStayInPlaceWhenARunBegins)
