@@ -9,7 +9,7 @@
 namespace quorate::ctl {
 namespace {
 
-constexpr Millis kHurriedAlert = Seconds(2); ///< for `run cancel --now`: docs/limits.md
+constexpr Millis kHurriedAlert = Seconds(2); ///< `run cancel --now` must end within 5 s
 
 /// A server has no window to configure alerts in, and no keychain for a webhook.
 Result<void> useAlertVariables(service::Alerts& alerts)

@@ -21,7 +21,7 @@
 namespace quorate::log {
 namespace {
 
-// docs/limits.md
+// The logs must not fill the disk.
 constexpr std::size_t kLogBytesMax = 5UL * 1024 * 1024;
 constexpr std::size_t kOldLogsKept = 3;
 constexpr std::size_t kOldPollLogsKept = 1;

@@ -20,7 +20,7 @@ const QStringList kSpecial{
     QStringLiteral("duration-unit")};     ///< as in Special
 constexpr std::size_t kHeadRowsMax = 50;  ///< titles and export details may precede the header
 constexpr std::size_t kSampleRows = 50;   ///< show what a column holds
-constexpr std::size_t kColumnsMax = 1000; ///< docs/limits.md
+constexpr std::size_t kColumnsMax = 1000; ///< each is compared with all known names
 constexpr qsizetype kWordMax = 100;
 enum Special : int {
     Start = 100,

@@ -11,7 +11,8 @@ namespace {
 
 using Problems = std::vector<Problem>;
 
-constexpr Millis kResponseLagMax = Seconds(2); ///< one poll interval; see docs/limits.md
+/// An older response may be from a host that has just lost power.
+constexpr Millis kResponseLagMax = Seconds(2); ///< one poll interval
 
 bool saysReady(const Observation* answer) { return answer->self.state == NodeState::Ready; }
 

@@ -23,7 +23,7 @@ namespace {
 using procedure::Plan;
 using procedure::PlanStep;
 
-constexpr qsizetype kNodesNamedMax = 8; ///< on the first page; docs/limits.md
+constexpr qsizetype kNodesNamedMax = 8; ///< on the first page; the rest follow
 
 QString linesOf(QStringList lines)
 {

@@ -19,6 +19,7 @@ namespace quorate::report {
 namespace {
 
 constexpr qint64 kFontBytesMax = 16LL * 1024 * 1024;
+/// libharu refuses very long strings.
 constexpr qsizetype kPdfTitleMax = 1000;  ///< characters in the document's properties
 constexpr HPDF_UINT kPagesPerNode = 1000; ///< a flat page tree would overflow libharu's arrays
 

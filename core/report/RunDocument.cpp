@@ -14,7 +14,7 @@ namespace {
 
 using detail::timeText;
 
-constexpr std::size_t kIncidentsInSummary = 6; ///< docs/limits.md
+constexpr std::size_t kIncidentsInSummary = 6; ///< on the first page; the rest follow
 
 QString dashIfEmpty(const QString& text) { return text.isEmpty() ? u"–"_qs : text; }
 

@@ -6,7 +6,6 @@
 namespace quorate::run {
 namespace {
 
-// Source: docs/limits.md.
 constexpr Millis kUnwatchedMin = Seconds(3);    ///< starting or moving the probe takes less
 constexpr Millis kResultsDelay = Seconds(10);   ///< until a run's results are in its journal
 constexpr double kInterruptionWidthMin = 0.004; ///< keeps it visible in a long run

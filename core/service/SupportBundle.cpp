@@ -26,7 +26,7 @@
 namespace quorate::service {
 namespace {
 
-constexpr qint64 kBundledLogBytesMax = 100LL * 1024 * 1024; ///< docs/limits.md
+constexpr qint64 kBundledLogBytesMax = 100LL * 1024 * 1024; ///< the bundle is packed in memory
 constexpr int kSshVersionMs = 3000;
 
 constexpr auto kBundleReadme = R"(Quorate support bundle

@@ -14,7 +14,7 @@ namespace quorate::simulate {
 namespace {
 
 constexpr Millis kLatency = Millis(100);
-/// Poll interval for all nodes: the interval at which green readings count (docs/limits.md).
+/// Poll interval for all nodes: the interval at which green readings count.
 constexpr Millis kPollSlow = Seconds(10);
 constexpr Millis kAwayTime = Seconds(45);
 constexpr Millis kLeaseLife = Seconds(180);

@@ -149,7 +149,8 @@ Summary atPlanSpeed(Summary summary, double speed)
     return summary;
 }
 
-/// The work of one admission, in the units of costOfEvent. See docs/limits.md.
+/// The work of one admission, in the units of costOfEvent. It takes about a second.
+/// It is not a time limit, because the verdict must be the same on every computer.
 constexpr qint64 kAdmissionWork = 20'000'000;
 
 /// Each node reports on every other, and several decisions walk through all steps.

@@ -11,6 +11,7 @@
 namespace quorate::ssh {
 namespace {
 
+/// Jump hosts are slow, and the prompts of a proxy cannot be timed separately.
 constexpr Millis kLoginTimeout = Seconds(45); ///< from starting ssh until the shell is ready
 constexpr qsizetype kKeptBytes = 16LL * 1024; ///< of a banner, and of ssh's own messages
 constexpr int kSshFailed = 255;

@@ -7,6 +7,7 @@ namespace quorate::ssh {
 namespace {
 
 /// How long an overdue command may block a held connection before that is replaced after all.
+/// It may be impossible to open another.
 constexpr Millis kStallMax = std::chrono::minutes(10);
 
 } // namespace

@@ -16,6 +16,7 @@ namespace quorate::systems {
 namespace {
 
 constexpr qsizetype kSentenceMax = 300;
+/// Overview shows only what matters.
 constexpr std::size_t kFiguresMax = 8;
 constexpr double kFigureValueMax = 1e15;
 

@@ -192,6 +192,7 @@ service_folders() (
 )
 
 # A small file system, such as /run or /boot, is full only if it is also nearly used up.
+# The minimum leaves room for one of etcd's log files, which have 64 MB.
 check_space() (
   free_bytes_min=100000000 used_percent_max=90 free_inodes_min=100 installed_ratio=3
   if is_occasion install && [ -f "${package-}" ] && [ -f "${program-}" ]; then

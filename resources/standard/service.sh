@@ -34,6 +34,7 @@ service_is_suspended() (
 
 # Prints Full=PATH for a local file system that may hold data. A database that fails to add a log file removes it again, so
 # some space is left.
+# etcd allocates its log in files of 64 MB.
 full_file_system() (
   free_kib_min=65536
   df -Pkl -x tmpfs -x devtmpfs -x squashfs -x erofs -x iso9660 -x udf -x vfat 2>/dev/null | while read -r _ _ _ free used path; do

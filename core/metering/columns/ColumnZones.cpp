@@ -9,7 +9,7 @@
 namespace quorate::metering::detail {
 namespace {
 
-constexpr std::size_t kTableZonesMax = 500; ///< docs/limits.md
+constexpr std::size_t kTableZonesMax = 500; ///< spellings; rows with further ones are rejected
 constexpr qsizetype kZoneTextMax = 200;
 
 /// People write "CET" all year, so the names of standard times stand for their regions.

@@ -10,7 +10,7 @@ namespace {
 
 using metering::Period;
 
-constexpr std::size_t kChartsMax = 12; ///< docs/limits.md
+constexpr std::size_t kChartsMax = 12; ///< worst first; the summary lists all pools
 
 Severity severityOf(PoolState state)
 {

@@ -18,6 +18,7 @@
 namespace quorate::report {
 namespace {
 
+// A wrong end raises every later peak, and a mistyped year takes a session out of its month.
 constexpr qint64 kLongSessionDays = 7;
 constexpr qint64 kSessionsPerSuspect = 20; ///< more than 5% is normal use
 constexpr qint64 kAlmostAYearMs = 300 * metering::kDayMs;

@@ -15,7 +15,7 @@
 namespace quorate::metering {
 namespace {
 
-// docs/limits.md
+// A workbook's text is held in memory.
 constexpr qint64 kWorkbookBytesMax = qint64(128) << 20; ///< the file, its strings, its text: each
 constexpr std::size_t kMergesMax = 4'000'000;
 constexpr std::size_t kSheetsMax = 256;

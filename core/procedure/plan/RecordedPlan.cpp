@@ -15,6 +15,7 @@
 namespace quorate::procedure {
 namespace {
 
+/// Bounds the time that a comparison takes.
 constexpr std::ptrdiff_t kAlignDistanceMax = 200; ///< a longer change is shown as a replacement
 
 /// Calls `visit(local, recorded)` for every item in order, with null for a side that lacks it.

@@ -11,7 +11,7 @@
 namespace quorate::run::detail {
 namespace {
 
-constexpr int kPollsBetweenStarts = 5; ///< docs/limits.md
+constexpr int kPollsBetweenStarts = 5; ///< so a start is tried about every 10 s
 
 bool isStarting(const RunState& state)
 {

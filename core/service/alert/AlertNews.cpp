@@ -8,7 +8,7 @@
 namespace quorate::service {
 namespace {
 
-/// An unresolved need that returns within this time is the same event: docs/limits.md.
+/// An unresolved need that returns within this time is the same event.
 constexpr Millis kCalm = std::chrono::minutes(5);
 /// Longer than the time from the first reminder to expiry. A certificate that is gone by then was
 /// replaced.

@@ -12,7 +12,7 @@
 namespace quorate::service {
 namespace {
 
-// See docs/limits.md.
+/// A flapping link should cause only one alert.
 constexpr Millis kResolvedAfter = Seconds(15);
 constexpr std::size_t kOpenAlertsMax = 500;
 

@@ -7,7 +7,7 @@
 namespace quorate::service {
 namespace {
 
-// Source: docs/limits.md.
+// Package managers are slow to list updates.
 constexpr Millis kUpdatesInterval = std::chrono::hours(1);
 constexpr Millis kUpdatesIntervalMin = std::chrono::minutes(1); ///< a service may keep restarting
 

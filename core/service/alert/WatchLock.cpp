@@ -7,7 +7,7 @@
 namespace quorate::service {
 namespace {
 
-constexpr Millis kWatchLockInterval = Seconds(5); ///< docs/limits.md
+constexpr Millis kWatchLockInterval = Seconds(5); ///< our own choice
 
 } // namespace
 

@@ -12,7 +12,7 @@
 namespace quorate::service {
 namespace {
 
-constexpr Millis kHealthyBeforeHooks = std::chrono::minutes(10); ///< docs/limits.md
+constexpr Millis kHealthyBeforeHooks = std::chrono::minutes(10); ///< the longest wait
 
 /// Whether an earlier action has left the cleanup task of resources/standard/hooks.sh.
 bool owesHooks(const NodeSelf& self)

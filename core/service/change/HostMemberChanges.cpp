@@ -26,6 +26,7 @@ constexpr QLatin1String kJoinCluster("join-cluster");
 constexpr QLatin1String kPromoteMember("promote-member");
 constexpr QLatin1String kReinitialise("reinitialise");
 
+// These steps copy all data.
 constexpr Millis kMemberStepLimit = std::chrono::hours(1);
 constexpr Millis kReinitialiseLimit = std::chrono::hours(24);
 

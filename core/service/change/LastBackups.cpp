@@ -7,7 +7,7 @@
 namespace quorate::service {
 namespace {
 
-constexpr Millis kAskEvery = std::chrono::minutes(1); ///< docs/limits.md
+constexpr Millis kAskEvery = std::chrono::minutes(1); ///< our own choice
 
 } // namespace
 

@@ -10,7 +10,7 @@
 namespace quorate::service {
 namespace {
 
-constexpr int kEstimatedRunsMax = 3; ///< docs/limits.md
+constexpr int kEstimatedRunsMax = 3; ///< the journal of each must be replayed
 
 using Timings = std::map<QString, std::vector<Millis>>;
 

@@ -10,7 +10,6 @@
 namespace quorate::service {
 namespace {
 
-// Source: docs/limits.md.
 constexpr Millis kCollectInterval{500};
 constexpr int kEmptyAnswersMax = 10;
 /// Long, because results queue behind polls, which are slowest while the service hangs.

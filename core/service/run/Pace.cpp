@@ -11,7 +11,7 @@
 namespace quorate::service {
 namespace {
 
-// Source: docs/limits.md.
+// Jobs and restarts often take under a second, but polls must not overload a host.
 constexpr Millis kEagerPause{200};
 constexpr Millis kEagerPeriod = Seconds(3);
 constexpr Millis kUndisturbedPause = Seconds(2);

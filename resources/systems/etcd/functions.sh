@@ -59,6 +59,7 @@ examine_stopped() (
 )
 
 # Writes the state of the $running member's data to the file $kept. A divergence stands until a comparison disproves it.
+# Hashing reads the whole database, so polls skip a large one.
 examine_data() (
   hash_bytes_max=100000000 compare_seconds=10 now=''
   if [ "$running" = stopped ]; then

@@ -94,6 +94,7 @@ vrrp_guard() (
 )
 
 # A node with the higher priority takes the address back even if its proxy is dead.
+# The wait allows for backends that start later.
 vrrp_start() (
   wait_seconds=60
   deadline=$(($(date +%s) + wait_seconds))
@@ -157,6 +158,7 @@ proxy_request() {
 
 # SCHEME HOST. Says so if some requests fail, but not all: one server of several may fail them although its health check passes.
 # nginx is left out, because its rate limit would answer such a burst with 503.
+# Two errors in eight requests reveal one bad server among up to four.
 proxy_fails_partly() (
   requests=8 errors_min=2 seconds=0.4 url="$1://${http_host:-$2}:$port/${http_path#/}"
   case ${program##*/} in nginx*) exit 1 ;; esac

@@ -147,7 +147,7 @@ TEST_F(Polls, ReportASilentNodeAfterOneTimeout)
     EXPECT_EQ(platform.asked[text("node-2")].size(), 1U);
     EXPECT_FALSE(once.records()[1].isReachable());
     EXPECT_EQ(once.records()[1].failingSince, manual.now());
-    EXPECT_LE(NodePolls::Limits().answer, Seconds(3)) << "docs/limits.md";
+    EXPECT_LE(NodePolls::Limits().answer, Seconds(3));
 }
 
 /// Whoever asks how the cluster stands after a sleep hears nothing of before it.

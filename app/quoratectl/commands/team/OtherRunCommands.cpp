@@ -13,6 +13,7 @@ namespace {
 
 using OtherState = service::OtherRun::State;
 
+/// The run commands must also work offline.
 constexpr Millis kOtherRunsWait = Seconds(10);
 
 std::vector<service::ClusterService*> clustersWithRecords(Session& session)

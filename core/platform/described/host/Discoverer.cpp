@@ -15,6 +15,7 @@ constexpr Millis kRediscoverAfter = Seconds(30); ///< while a node is not ready
 constexpr Millis kFindingsFresh = Seconds(5);    ///< starting a run asks several times
 /// A reload can add an address or a certificate without a restart.
 constexpr Millis kFindingsAgeMax = std::chrono::minutes(10);
+/// A first poll waits this long for the kinds of the other hosts, which decide who votes.
 constexpr Millis kKindsWait = Seconds(5);
 
 bool wasJustExamined(const std::optional<TimePoint>& examinedAt, TimePoint now)

@@ -13,6 +13,7 @@ namespace {
 using LiveSessions = std::vector<LiveSession>;
 
 constexpr qsizetype kCellMax = 200;
+/// A session that starts further in the future comes from a wrong clock.
 constexpr Millis kClockSkewMax = std::chrono::minutes(10);
 
 QString cellText(const QString& text) { return visibleText(text.simplified().left(kCellMax)); }
