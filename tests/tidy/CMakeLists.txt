@@ -8,6 +8,10 @@ quorate_test(NAME tidy_translations LABEL tidy SOURCES TranslationTest.cpp
   LINKS quorate::tidy quorate::system)
 target_compile_definitions(tidy_translations PRIVATE QUORATE_LUPDATE="${QUORATE_LUPDATE}")
 
+add_test(NAME tidy_field_reference COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/field_reference.py)
+set_tests_properties(tidy_field_reference PROPERTIES LABELS tidy TIMEOUT 60)
+file(APPEND ${quorate_test_list} "tidy_field_reference tidy quoratectl\n")
+
 # The formatter's own word, where it is that of Debian 12 (others break lines elsewhere) and git can list the sources.
 find_program(QUORATE_CLANG_FORMAT NAMES clang-format)
 find_program(QUORATE_GIT NAMES git)
