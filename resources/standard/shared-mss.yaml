@@ -45,6 +45,7 @@ actions:
 procedures:
   reboot:
     title: Reboot nodes gracefully (guided)
+    former-sha256: b1f60c12e4369c8fd8fc6dcb3cd091d85f413d58f13e2354c09411381c550931 # mss-vm-reboot in 0.4
     source: {document: Management and Security Server Deployment Guide, section: 2.4.2 Failures handling}
     users: {cut-off: false, impact: Clients of the node that restarts have to reconnect to another node.}
     undo: Nothing has to be undone.
@@ -60,10 +61,13 @@ procedures:
             - do: manual
               title: Reboot {node}
               instructions: >-
-                Open Cluster Management > Nodes, and then its help. Follow the steps for a graceful reboot on {node}, including
-                those that return it to service. After a plain reboot, its services can be unavailable for five minutes or more.
+                These are the usual steps for Kubernetes. If the help of Cluster Management > Nodes gives other steps, follow those.
+                Point kubectl at another node, with the kubeconfig from Cluster Management > Advanced. Look up the NAME of {node}
+                with "kubectl get nodes". Run "kubectl drain NAME --ignore-daemonsets --delete-emptydir-data". It moves the pods
+                away and deletes their temporary files. Once the drain has succeeded, reboot {node}. When the node is Ready again,
+                or if you stop early, run "kubectl uncordon NAME".
               link: "https://{address}/adminconsole"
-              question: Have you rebooted {node}?
+              question: Have you rebooted and uncordoned {node}?
               takes-node-away: true
               restarts: true
               expected: 10 min
@@ -120,6 +124,52 @@ tasks:
       - Open Configure Settings > Product Activation, select {name}, and click Remove.
     check-after: is-serving
 
+  security-proxy:
+    title: Set up the Security Proxy
+    page: products
+    link: "https://{address}/adminconsole"
+    steps:
+      - The add-on is already installed. Activate it with its activation file and the task product-add.
+      - Open port 3000 for clients, on every node and on the load balancer.
+      - Enable the proxy and make it trust MSS, as "Security Proxy Server" in the help of MSS describes.
+  terminal-ids:
+    title: Set up Terminal ID Manager
+    page: products
+    link: "https://{address}/adminconsole"
+    steps:
+      - The add-on is already installed. Activate it with its activation file and the task product-add.
+      - Configure it as the Terminal ID Manager Guide describes.
+  mainframe-sign-on:
+    title: Set up sign-on for z/OS
+    page: products
+    link: "https://{address}/adminconsole"
+    steps:
+      - Make sure that DCAS is installed on the mainframe.
+      - Make sure that MSS authorises users through LDAP, and that users and administrators have a terminal emulator.
+      - Install activation.automated_signon_for_mainframe-VERSION.jaw with the task product-add. It is licensed separately.
+      - Configure z/OS, MSS and the emulator, as the Administrator Guide of Automated Sign-On for Mainframe describes.
+  host-sign-on:
+    title: Set up sign-on for other hosts
+    page: products
+    link: "https://{address}/adminconsole"
+    steps:
+      - Make sure that MSS authorises users through LDAP, and that users and administrators have a terminal emulator.
+      - Install activation.automated_signon_for_hostaccess-VERSION.jaw with the task product-add. It is licensed separately.
+      - >-
+        Configure the host, MSS and the emulator. See "Configuring MSS Automated Sign-on for Host Access" in the MSS Administrator
+        Guide.
+  advanced-authentication:
+    title: Set up Advanced Authentication
+    page: products
+    link: "https://{address}/adminconsole"
+    steps:
+      - You need an Advanced Authentication server on a machine of its own. Note its address and port.
+      - Install activation.advanced_authentication-VERSION.jaw with the task product-add. It is licensed separately.
+      - >-
+        Under Configure Settings > Authentication & Authorization, choose Micro Focus Advanced Authentication, and follow that
+        page's help.
+      - Set up the authentication methods on that server, as its manual describes.
+
   properties:
     link: "https://{address}/adminconsole"
     warning: Redeploying {service} can interrupt its users.
@@ -135,6 +185,14 @@ tasks:
       - Open Cluster Management > Services, select {service}, and click Redeploy All.
       - Wait until the service runs again.
     check-after: is-serving
+  pod-shell:
+    title: Open a shell in a pod
+    page: services
+    link: "https://{address}/adminconsole"
+    steps:
+      - Open Cluster Management > Advanced, turn on the Kubernetes dashboard, and copy its token.
+      - Open the dashboard, and sign in with the token.
+      - Under Workloads > Pods, choose Exec in the pod's menu.
 
   dns-name:
     link: "https://{address}/adminconsole"
@@ -223,6 +281,25 @@ tasks:
       - >-
         Complete the task web-server. Use a host name without dots, or make the browsers trust the site. Then turn on single
         sign-on for IIS as the MSS Administrator Guide describes.
+  siteminder:
+    title: Set up SiteMinder
+    page: services
+    link: "https://{address}/adminconsole"
+    steps:
+      - Install SiteMinder's Web Agent in IIS and have it protect the site, as SiteMinder's manual describes.
+      - Put IIS in front of the cluster with the task web-server.
+      - Turn on SiteMinder authentication as the MSS Administrator Guide describes.
+  iis-troubleshooting:
+    title: Troubleshoot IIS
+    page: services
+    steps:
+      - On the IIS server, check that the cluster's DNS name resolves, and that no firewall blocks its ports 443 and 8001.
+      - Check that IIS signs the user in before the request reaches MSS.
+      - For HTTP status 500, open the page on the IIS server itself, where IIS shows the details.
+      - >-
+        Read the logs of IIS and the Windows event log. For the redirector's logs, temporarily set log_level=debug in
+        isapi_redirect.properties and isapi_redirect_sec.properties.
+      - If a change has no effect, restart IIS or redeploy mss-mss-server. Both can interrupt users.
 
   metering:
     link: "https://{address}/adminconsole"
@@ -236,6 +313,12 @@ tasks:
       - Open Cluster Management > Services, point at mss-metering, and click Metering Console. Enter the administrator's password.
       - Add or edit the product's pool. Set its number of licences, and whether concurrent use is enforced.
       - Enable metering in each client, as the emulator's manual describes.
+  report-password:
+    title: Set a password for metering reports
+    page: metering
+    elsewhere: >-
+      A separate password lets users who are not administrators read the reports. See the help of the Metering Console, under
+      Cluster Management > Services > mss-metering.
 
   migrate:
     link: "https://{address}/adminconsole"
@@ -252,10 +335,29 @@ tasks:
   shutdown:
     link: "https://{address}/adminconsole"
     takes-node-away: true
+    warning: These are the usual steps for Kubernetes. If the help of Cluster Management > Nodes gives other steps, follow those.
     steps:
-      - Open Cluster Management > Nodes, and then its help. Follow the steps for a graceful shutdown on {node}.
+      - >-
+        Point kubectl at another node, with the kubeconfig from Cluster Management > Advanced. Look up the NAME of {node} with
+        "kubectl get nodes".
+      - >-
+        Run "kubectl drain NAME --ignore-daemonsets --delete-emptydir-data". It moves the pods away and deletes their temporary
+        files.
+      - Once the drain has succeeded, shut down {node} from its operating system or appliance console.
       - Keep all other nodes running until you have started {node} again and it is Ready.
+      - When the node is Ready again, or if you stop early, run "kubectl uncordon NAME".
     check-after: is-serving
+  capacity:
+    title: Add capacity
+    page: members
+    nodes: all
+    check-before: is-serving
+    steps:
+      - >-
+        Prefer larger nodes to more nodes. To leave room for the work of a failed node, the vendor advises twice the requirements.
+        For the minimum, that makes 16 CPU cores and 32 GB of memory.
+      - Enlarge one node at a time. Use the task shutdown, and add the cores and memory while the node is off.
+      - If that is not enough, add nodes in pairs with the task member-add, so that their number stays odd.
   member-replace:
     steps:
       - First remove {host} with the task member-remove. Its data is lost.

@@ -261,6 +261,9 @@ case_linux_requirements() {
   connect_new_hosts host-1 host-2 host-three
   expect_json '[.checks[] | select(.id | IN("tcp-ports", "udp-port")).outcome] == [range(6) | "passed"] and all(.checks[]; .blocks | not)' \
     preflight --procedure mss-linux-requirements
+  note "a program on an optional port is reported, but the run needs no acceptance"
+  on 2 'systemd-run -q python3 -m http.server 3000'
+  await "port 3000 to be taken" on 2 'ss -Hlnt | grep :3000'
   ctl cluster read-only off
   ctl plan --procedure mss-linux-requirements -o plan.yaml
   ctl upgrade --plan plan.yaml --yes
@@ -275,6 +278,7 @@ case_linux_requirements() {
   exits 1 ctl_json preflight --procedure mss-linux-requirements >found.json
   expect_equal "the findings" "$(jq -r '.checks[] | select(.blocks) | "\(.node):\(.id)"' found.json | sort | xargs)" \
     "$(echo host-1:{cores,disk,free-ports,memory,swap,tcp-ports} host-2:{operating-system,required-packages} host-three:udp-port)"
+  expect_equal "the notes" "$(jq -r '.checks[] | select(.id == "optional-ports" and .outcome != "passed").node' found.json)" host-2
   exits 1 ctl upgrade --plan plan.yaml --yes
   expect_output 'has 4 CPU cores'
   expect_output 'host-three on TCP port 2380, 6443'
@@ -341,7 +345,7 @@ case_linux_tasks() {
   ctl "${verify[@]}"
 
   exits 1 ctl node shutdown host-2
-  expect_output 'graceful shutdown on host-2'
+  expect_output 'shut down host-2 from'
   plan mss-linux-reboot --nodes host-2
   # shellcheck disable=SC2317 # operate calls it
   reboots() { on "$2" 'echo "$(date +%s.%N) reboot $(uname -n)" >>/var/log/trace; systemd-run -q systemctl reboot'; }
@@ -350,7 +354,7 @@ case_linux_tasks() {
   on 3 'systemctl stop csp csp-etcd'
   exits 1 ctl node shutdown host-2
   expect_output host-3
-  expect_no_match "the steps were shown although quorum would be lost" -q graceful "$output"
+  expect_no_match "the steps were shown although quorum would be lost" -q 'kubectl drain' "$output"
 }
 
 vm_tasks() {

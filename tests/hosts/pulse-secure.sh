@@ -62,7 +62,7 @@ case_active_passive() {
   stage_by_hand
   stage_by_hand
   guided 'is the passive node'
-  guided 'Install the staged package' click install
+  guided 'Install the package' click install
   fail_and_push_again 1 22.6R2.3
   guided 'Move the VIP back' click fail-over
   ctl_wait
@@ -80,7 +80,7 @@ case_active_active() {
   guided 'Check the load balancer'
   hold install
   release install 2
-  guided 'Install the staged package' click install
+  guided 'Install the package' click install
   note "both other members are down at once"
   await_event install 3
   await "the run to follow both" is_waiting_for "$(address_of 1)|$(address_of 3)"
@@ -118,7 +118,7 @@ case_old_release_in_two_hops() {
     guided 'Export ivs.cfg'
     clear_and_stage
     guided 'is the passive node'
-    guided 'Install the staged package' click install
+    guided 'Install the package' click install
     guided 'Check the version' await "both members to be upgraded" runs_version $to 1 2
     guided 'Move the VIP back' click fail-over
     ctl_wait
@@ -203,7 +203,7 @@ case_rollback() {
   stage_by_hand
   stage_by_hand
   guided 'is the passive node'
-  await_guided 'Install the staged package'
+  await_guided 'Install the package'
   stand_in 2 '{"version": "22.7R2.3", "previous": "22.5R2.4"}' >/dev/null
   ctl run deny
   exits 1 ctl_wait

@@ -9,7 +9,9 @@ source:
 requires:
   nodes-max: 1
   without-fact: clustered
-  reason: Only a single appliance that is not in a cluster can be downgraded.
+  reason: >-
+    Only a single appliance that is not in a cluster can be downgraded. Remove the node with the task member-remove, and connect it
+    alone. Quorate does not override this with "ks_downgrade.sh -o".
 downgrade: true
 versions:
   - {from: ">=2.11.0 <2.11.1", to: ">=2.10.0 <2.10.1"}

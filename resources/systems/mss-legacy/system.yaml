@@ -92,6 +92,10 @@ tasks:
       - On the master, {master}, open Settings > Replication, and note the transport and the table of slaves.
       - On each slave, open Settings > Replication, select the role Standalone, and click Save Settings.
       - Only then do the same on {master}.
+  concurrent-administration:
+    title: Let several administrators work at once
+    page: replication
+    elsewhere: See article 7022208 in the vendor's knowledge base. The Concurrency Lock Timeout is under Settings > Replication.
   member-add:
     inputs: [{id: host, title: Host name of the new slave, format: host-name, example: mss-4.example.com}]
     link: "{scheme}://{host}:{port}/{context}/"

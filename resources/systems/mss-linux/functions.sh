@@ -173,6 +173,9 @@ mss_address() (
   echo "No address comes from DHCP."
 )
 
+# The zone of the default route. Prints nothing for the default zone.
+mss_zone() { firewall-cmd --get-zone-of-interface="$(ip -o route show default | sed -n '1s/.* dev \([^ ]*\).*/\1/p')" 2>/dev/null || true; }
+
 # The tests of the ports show what any firewall does between the nodes.
 mss_firewall() (
   if ! firewall-cmd -q --state 2>/dev/null; then
@@ -186,7 +189,7 @@ mss_firewall() (
     firewall-cmd -q --zone=trusted --query-source=$range && firewall-cmd -q --permanent --zone=trusted --query-source=$range ||
       lacking="$lacking $range is not permanently in the zone trusted."
   done
-  zone=$(firewall-cmd --get-zone-of-interface="$(ip -o route show default | sed -n '1s/.* dev \([^ ]*\).*/\1/p')" 2>/dev/null) || zone=
+  zone=$(mss_zone)
   firewall-cmd -q ${zone:+"--zone=$zone"} --query-masquerade || lacking="$lacking Masquerading is off."
   [ -z "$lacking" ] || die "${lacking# }"
   echo "firewalld trusts the pods and services, and masquerades."
@@ -194,13 +197,28 @@ mss_firewall() (
 
 mss_tcp_ports() { echo 443 2379 2380 6443 10250; }
 
-mss_free_ports() (
-  ! mss_is_installed || not_applicable
+# PORTS, separated by spaces
+mss_need_unused() (
   have ss || not_verified "ss is not installed."
-  taken=$(for port in $(mss_tcp_ports); do
+  taken=$(for port in $1; do
     observe ss -lntp "sport = :$port" | awk -F '"' -v port="$port" 'NF > 1 && !/systemd-socket/ { print port " (" $2 ")"; exit }'
   done | paste -sd ' ')
   [ -z "$taken" ] || die "Other programs use these ports: $taken."
+)
+
+mss_free_ports() {
+  ! mss_is_installed || not_applicable
+  mss_need_unused "$(mss_tcp_ports)"
+}
+
+# Their clients are outside the cluster, so a test between the nodes would prove nothing.
+mss_optional_ports() (
+  ports='3000 8001'
+  mss_is_installed || mss_need_unused "$ports" || exit
+  firewall-cmd -q --state 2>/dev/null || { echo "firewalld is not running. Other firewalls were not checked."; exit; }
+  zone=$(mss_zone)
+  closed=$(for port in $ports; do firewall-cmd -q ${zone:+"--zone=$zone"} --query-port="$port/tcp" || echo "$port"; done | paste -sd ' ')
+  [ -z "$closed" ] || die "firewalld does not list these ports as open: $closed."
 )
 
 # All hosts test their ports at the same time, for this long.

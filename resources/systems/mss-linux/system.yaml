@@ -146,6 +146,12 @@ preflight:
     before: [measure]
     run: mss_free_ports
     cure: Stop those programs, or choose another host.
+  optional-ports:
+    title: The ports for the Security Proxy and IIS are available
+    before: [measure]
+    severity: info
+    run: mss_optional_ports
+    cure: Free and open port 3000 if you use the Security Proxy, and port 8001 if you use single sign-on through IIS.
   tcp-ports:
     title: The TCP ports are open between the nodes
     before: [measure]

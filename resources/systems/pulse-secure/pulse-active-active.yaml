@@ -66,7 +66,7 @@ parameters:
     type: flag
     title: Keep the logs, which makes the installation slower
     default: false
-  - {id: staged, type: flag, title: The package is already staged on every node, default: false}
+  - {id: staged, type: flag, title: Skip staging (the package is already staged or will be installed from a file), default: false}
 
 checks:
   - {id: all-nodes-ready, cure: "Repair or enable the members that are not ready, or use the procedure pulse-disabled-member."}
@@ -146,11 +146,12 @@ steps:
           limit: 24 h
         - {do: gate, title: Check that the node can go offline, expected: 2 s, limit: 2 min}
         - do: manual
-          title: Install the staged package on {node}
+          title: Install the package on {node}
           instructions: >-
-            Under Maintenance > System > Upgrade/Downgrade > Install Service Package, choose From Staged Package and click Install
-            Now. Do not select "Delete all system and user data", which erases the configuration, and the keys and certificates
-            of a FIPS appliance. {node} reboots and then upgrades the other members by itself, so do not install anything on them.
+            Under Maintenance > System > Upgrade/Downgrade > Install Service Package, choose From Staged Package, or the package
+            file if you have not staged it, and click Install Now. Do not select "Delete all system and user data", which erases the
+            configuration, and the keys and certificates of a FIPS appliance. {node} reboots and then upgrades the other members by
+            itself, so do not install anything on them.
           link: "https://{address}:{port}/admin"
           look-for: The selected package is {target-version}.
           question: Has the installation started?

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/procedure/plan/Planner.h"
+#include "core/system/Folders.h"
+#include "core/system/StandardProcedures.h"
+#include "core/system/Tasks.h"
+#include "tests/support/Test.h"
+
+#include <QProcess>
+#include <QRegularExpression>
+
+#include <gmock/gmock.h>
+
+namespace quorate::systems {
+namespace {
+
+DefinitionPtr vendorSystem(const char* id)
+{
+    return readDefinition(u":/quorate/systems/"_qs + QLatin1String(id)).value();
+}
+
+TEST(VendorSteps, ReferOnlyToTasksThatTheSystemCanDo)
+{
+    const QRegularExpression reference(u"the task ([a-z-]+)"_qs);
+    for (const char* id : {"mss-linux", "mss-vm", "mss-legacy"}) {
+        QStringList offered;
+        TextList steps;
+        for (const Task& task : tasksOf(*vendorSystem(id), {})) {
+            offered << (task.hasMethod() ? task.id : QString());
+            steps << task.steps;
+        }
+        const QString said = english(steps).join(u' ');
+        ASSERT_TRUE(said.contains(reference)) << id;
+        for (const auto& match : reference.globalMatch(said)) {
+            EXPECT_TRUE(offered.contains(match.captured(1)))
+                << id << ": " << match.captured().toStdString();
+        }
+    }
+}
+
+ClusterSnapshot threeAppliances(const Definition& definition)
+{
+    ClusterSnapshot snapshot;
+    snapshot.identity.system = SystemKind{definition.id};
+    snapshot.identity.rules = definition.rules;
+    snapshot.identity.definitionSha256 = definition.sha256;
+    ClusterView view;
+    for (const char* name : {"mss-1", "mss-2", "mss-3"}) {
+        view.members.push_back({.id = NodeId{QLatin1String(name)}, .voter = true});
+    }
+    const NodeSelf self{.state = NodeState::Ready, .voter = true};
+    for (const auto& member : view.members) {
+        snapshot.nodes.push_back({.id = member.id,
+                                  .name = member.id.value,
+                                  .last = Observation{member.id, snapshot.takenAt, self, view},
+                                  .attemptedAt = snapshot.takenAt});
+    }
+    return snapshot;
+}
+
+TEST(VendorSteps, AReleasedRebootPlanStillRunsAndGetsTheGracefulSteps)
+{
+    const DefinitionPtr definition = vendorSystem("mss-vm");
+    const auto reboot = standardProcedures(*definition).at({u"mss-vm-reboot"_qs}).value();
+    const ClusterSnapshot snapshot = threeAppliances(*definition);
+    procedure::PlanOptions options;
+    options.definitionDigest = definition->digest;
+    auto saved = makePlan(reboot, snapshot, std::nullopt, options);
+    ASSERT_TRUE(saved) << saved.error().message.english().toStdString();
+    const auto instructionsOf = [](procedure::Plan& plan) -> Text& {
+        return std::get<act::Manual>(plan.steps.at(2).act.value()).instructions;
+    };
+    instructionsOf(*saved) = Text::fromData(u"Follow the steps for a graceful reboot."_qs);
+    EXPECT_FALSE(judgePlan(*saved, &reboot, snapshot, std::nullopt, options));
+
+    saved->procedureSha256 =
+        QByteArray::fromHex("b1f60c12e4369c8fd8fc6dcb3cd091d85f413d58f13e2354c09411381c550931");
+    auto judged = judgePlan(*saved, &reboot, snapshot, std::nullopt, options);
+    ASSERT_TRUE(judged) << judged.error().message.english().toStdString();
+    EXPECT_THAT(instructionsOf(*judged).english().toStdString(),
+                testing::ContainsRegex("kubectl drain.*reboot mss-.*kubectl uncordon"));
+}
+
+/// The exit status and output of the check on a host with these ports.
+std::string withPorts(const HostCheck& check, const char* taken, const char* closed)
+{
+    const QString host = uR"sh(
+        ss() { echo State; [ "$2" != "sport = :%1" ] || echo 'users:(("grafana"))'; }
+        ip() { echo 'default dev eth0'; }
+        firewall-cmd() {
+          case $* in *=eth0) echo dmz ;; *"=dmz --query-port=%2/tcp") false ;; esac
+        }
+    )sh"_qs.arg(QLatin1String(taken), QLatin1String(closed));
+    QProcess shell;
+    shell.setProcessChannelMode(QProcess::MergedChannels);
+    shell.start(u"bash"_qs, {u"-ec"_qs, host + check.run.text});
+    EXPECT_TRUE(shell.waitForFinished());
+    return std::to_string(shell.exitCode()) + ' ' + shell.readAll().trimmed().toStdString();
+}
+
+TEST(VendorSteps, AnOptionalPortOfMssThatIsTakenOrClosedGivesANote)
+{
+    const DefinitionPtr definition = vendorSystem("mss-linux");
+    const auto check =
+        std::ranges::find(definition->preflight, u"optional-ports"_qs, &HostCheck::id);
+    ASSERT_NE(check, definition->preflight.end());
+    EXPECT_EQ(check->severity, Severity::Info);
+    EXPECT_EQ(withPorts(*check, "80", "80"), "0 ");
+    EXPECT_EQ(withPorts(*check, "3000", "80"), "1 Other programs use these ports: 3000 (grafana).");
+    EXPECT_EQ(withPorts(*check, "80", "8001"),
+              "1 firewalld does not list these ports as open: 8001.");
+}
+
+} // namespace
+} // namespace quorate::systems
