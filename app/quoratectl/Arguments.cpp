@@ -2,6 +2,7 @@
 #include "app/quoratectl/Arguments.h"
 
 #include "app/quoratectl/EditDistance.h"
+#include "app/quoratectl/Help.h"
 #include "core/base/PlainFile.h"
 
 #include <QFileInfo>
@@ -58,7 +59,7 @@ Error unknownCommand(const QStringList& words)
     constexpr qsizetype kTyposMax = 2; // two swapped letters count twice
     QStringList names;
     QStringList ofGroup;
-    for (const CommandSpec& command : commands()) {
+    for (const CommandSpec& command : listedCommands()) {
         const QString name = preferredName(command);
         const QString group = name.section(u' ', 0, 0);
         names.prepend(name);
@@ -293,10 +294,16 @@ Result<Arguments> Arguments::parse(const QStringList& words)
     if (!rest) {
         return fail(rest.error());
     }
-    const QStringList& plain = *rest;
+    const bool isHelpCommand = rest->value(0) == QLatin1String("help");
+    const QStringList plain = rest->mid(isHelpCommand ? 1 : 0);
+    if (isHelpCommand) {
+        result.m_options[QStringLiteral("--help")].append(QString());
+    }
     result.m_command = match(plain);
     if (!result.m_command) {
-        if (plain.isEmpty() || result.has("--help") || result.has("--version")) {
+        const bool needsNoCommand = isHelpCommand ? isHelpTopic(plain.join(u' '))
+                                                  : result.has("--help") || result.has("--version");
+        if (plain.isEmpty() || needsNoCommand) {
             result.m_positionals = plain;
             return result;
         }

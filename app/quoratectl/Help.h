@@ -5,7 +5,16 @@
 
 namespace quorate::ctl {
 
-/// The help for the command or group of commands that was named, or else the general help. It uses
+/// The commands that are advertised. One that only duplicates another is left out.
+[[nodiscard]] const Commands& listedCommands();
+/// "node drain NODE"
+[[nodiscard]] QString synopsis(const CommandSpec& command);
+/// Complete command lines. Only the everyday commands have any.
+[[nodiscard]] QStringList examplesOf(const CommandSpec& command);
+/// Whether it is "all" or a group of commands.
+[[nodiscard]] bool isHelpTopic(const QString& word);
+
+/// The help for the command or topic that was named, or else for the everyday commands. It uses
 /// the terminal's language; command and option names are not translated.
 [[nodiscard]] QString helpText(const Arguments& arguments);
 

@@ -1,17 +1,36 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Bash completion for quoratectl. Commands and options are read from its help; anything else completes as a file name.
+# shellcheck shell=bash
+# Bash completion for quoratectl. Commands and options come from its command table, by way of its help, so they always match the
+# installed version. Anything else completes as a file name.
 _quoratectl() {
-  local current=${COMP_WORDS[COMP_CWORD]} commands typed= word choices
-  commands=$(LANGUAGE=en "$1" --help | sed -n 's/^  \([a-z][a-z-]*\( [a-z][a-z-]*\)\{0,1\}\) .*/\1 /p')
+  local program=${1/#\~\//$HOME/} current=${COMP_WORDS[COMP_CWORD]} help commands typed='' previous='' extra=help word choices
+  COMPREPLY=()
+  help=$(LANGUAGE=en "$program" help all 2>/dev/null) || return 0
+  commands=$(sed -n 's/^  \([a-z][a-z-]*\( [a-z][a-z-]*\)\{0,1\}\) .*/\1 /p' <<<"$help")
   for word in "${COMP_WORDS[@]:1:COMP_CWORD-1}"; do
-    [[ $'\n'$commands != *$'\n'"$typed$word "* ]] || typed+="$word "
+    if [[ $word == = ]]; then # Bash splits --name=value into three words
+      continue
+    elif _quoratectl_takes_value "$previous" "$help"; then
+      word=
+    elif [[ $typed$word == help ]]; then
+      extra=all
+    elif [[ $'\n'$commands == *$'\n'"$typed$word "* ]]; then
+      typed+="$word "
+      # shellcheck disable=SC2086 # one or two words
+      help+=$'\n'$("$program" help $typed 2>/dev/null)
+    fi
+    previous=$word
   done
-  if [[ $current == -* ]]; then
-    # shellcheck disable=SC2086
-    choices=$({ "$1" --help; "$1" $typed --help; } 2>/dev/null | sed -n 's/^  \(-[a-z-]*\).*/\1/p')
+  if _quoratectl_takes_value "$previous" "$help"; then
+    return 0
+  elif [[ $current == -* ]]; then
+    choices=$(sed -n 's/^  \(-[a-z0-9-]*\).*/\1/p' <<<"$help")
   else
-    choices=$(sed -n "s/^$typed\([a-z-]*\) .*/\1/p" <<<"$commands")
+    choices=$(sed -n "s/^$typed\([a-z-]*\) .*/\1/p" <<<"$commands"$'\n'"$extra ")
   fi
   mapfile -t COMPREPLY < <(compgen -W "$choices" -- "$current" | sort -u)
 }
+
+_quoratectl_takes_value() { [[ $1 == -* && $2 == *$'\n'"  $1 "[!\ ]* ]]; } # word, help
+
 complete -o default -F _quoratectl quoratectl

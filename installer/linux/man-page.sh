@@ -23,8 +23,9 @@ page=$(
   printf '.TH %s 1 "" "Quorate %s"\n.SH NAME\n%s \\- %s\n' "$(echo "$name" | tr '[:lower:]' '[:upper:]')" "$2" "$name" "$purpose"
   verbatim '.SH DESCRIPTION' "$name" --help
   if [ "$name" = quoratectl ]; then
+    verbatim '.SH "ALL COMMANDS AND GLOBAL OPTIONS"' "$name" help all
     echo '.SH COMMANDS'
-    "$name" --help | sed -n '/^Commands/,/^$/s/^  \([a-z][a-z-]*\( [a-z][a-z-]*\)\{0,1\}\) .*/\1/p' | while read -r command; do
+    "$name" help all | sed -n '/^Commands/,/^$/s/^  \([a-z][a-z-]*\( [a-z][a-z-]*\)\{0,1\}\) .*/\1/p' | while read -r command; do
       # shellcheck disable=SC2086
       verbatim ".SS $command" "$name" $command --help
     done

@@ -77,12 +77,12 @@ member remove|host-1
 member replace|host-1 host-4
 recover|- it starts a run, which is admitted like that of upgrade
 backup restore|latest --confirm kv
-run rollback|- it starts a run, which is admitted like that of upgrade (hosts_repairs_haproxy_rollback)
-rollback|- it shares its code with run rollback
+rollback|- it starts a run, which is admitted like that of upgrade (hosts_repairs_haproxy_rollback)
 patch|- it starts a run, which is admitted like that of upgrade
 run take-over|- it continues a run, whose checks precede each node
 cert replace|- it starts a run
 cert rollback|- it starts a run
+cert renew|- it starts a run
 node cordon|- it shares its code with node reboot
 node uncordon|- it shares its code with node reboot
 node drain|- it shares its code with node reboot
@@ -111,7 +111,7 @@ TABLE
 
 commands_that_ask() {
   local command
-  "$quoratectl" --help | sed -n '/^Commands/,/^$/s/^  \([a-z-]*\( [a-z-]\+\b\)\?\) .*/\1/p' | while read -r command; do
+  "$quoratectl" help all | sed -n '/^Commands/,/^$/s/^  \([a-z-]*\( [a-z-]\+\b\)\?\) .*/\1/p' | while read -r command; do
     # shellcheck disable=SC2086 # one or two words
     [[ $("$quoratectl" $command --help) != *--yes* ]] || echo "$command"
   done

@@ -71,6 +71,7 @@ constexpr NoText kNoTexts[] = {
     {"", "yyyy|HH:mm|^%1 (min|h %2 min)$|^%1/system.yaml:|^(ingress|ConfigMap) %1/|^%1: client-"},
     {"^app/quoratectl/",
      R"(^quoratectl(: %1| %1\n%2\n| run %1: %2| cluster lease-namespace NAME| cert request -o FILE)$|^ *--[a-z])"},
+    {"^app/quoratectl/Help", "^(node|backup) [a-z]+$|^[a-z0-9@-]+ --"}, // names and examples
     {"^app/quoratectl/Output", "^quoratectl upgrade --"},
     {"^app/quoratectl/Arguments", "^(system|product|backup|replication) [a-z-]+$"},
     {"^ui/cluster/ChangeQuestion", "^%1: no. %2$"},                              // the log

@@ -295,7 +295,7 @@ Commands planCommands()
     return {
         {"procedures",
          "",
-         Text::tr("List all procedures, or those for one cluster"),
+         Text::tr("List the IDs that --procedure accepts, for all systems or one cluster"),
          {},
          inSession(listProcedures)},
         {"methods",

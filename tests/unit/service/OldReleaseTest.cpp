@@ -217,7 +217,7 @@ TEST_P(NotedRelease, CommandsKeepTheirFlags)
 {
     const QJsonObject flags = json("noted.json").value(u"flags").toObject();
     ASSERT_EQ(flags.size(), GetParam().commands);
-    const QByteArray global = ctl(text("--help")).output;
+    const QByteArray global = ctl(text("help all")).output;
     for (const QString& command : flags.keys()) {
         const test::ProgramOutcome help = ctl(command + text(" --help"));
         EXPECT_TRUE(help.output.startsWith("quoratectl " + command.toUtf8()))
