@@ -34,6 +34,11 @@ endforeach()
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/generated/quorate_platforms.h
   CONTENT "${platform_includes}#define QUORATE_PLATFORMS(each)${platform_names}\n" @ONLY)
 
+# The manual and what it links to. The F1 window and the packages carry these files.
+file(GLOB quorate_manual CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR}
+  docs/*.md docs/*/*.md docs/*.json docs/images/*.png resources/*/*.schema.json
+  README.md CONTRIBUTING.md installer/README.md tests/*/README.md)
+
 # Bottom up: a folder may link only folders above it in this list (tests/tidy checks the includes).
 set(folders
   core/os core/base core/domain core/translation core/log

@@ -16,10 +16,11 @@ set(CPACK_STRIP_FILES ON)
 
 # The manual, with the schemas and examples that it refers to. Further arguments go to install().
 function(quorate_install_manual folder)
-  install(FILES ${CMAKE_SOURCE_DIR}/README.md DESTINATION ${folder} ${ARGN})
-  install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs DESTINATION ${folder} ${ARGN} PATTERN *.qrc EXCLUDE)
+  foreach(file IN LISTS quorate_manual)
+    get_filename_component(destination ${folder}/${file} DIRECTORY)
+    install(FILES ${CMAKE_SOURCE_DIR}/${file} DESTINATION ${destination} ${ARGN})
+  endforeach()
   install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/procedures ${CMAKE_SOURCE_DIR}/resources/standard DESTINATION ${folder}/resources ${ARGN})
-  install(FILES ${CMAKE_SOURCE_DIR}/resources/systems/system.schema.json DESTINATION ${folder}/resources/systems ${ARGN})
 endfunction()
 
 if(WIN32)

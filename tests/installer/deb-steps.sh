@@ -46,6 +46,7 @@ expect_accessories() { # package
   test "${COMPREPLY[*]}" = take-over
   zcat /usr/share/man/man1/quoratectl.1.gz | has '^\.SS cert list'
   ls "/usr/share/doc/$1"/{docs/quoratectl,resources/systems/system,resources/procedures/procedure}.schema.json
+  ls "/usr/share/doc/$1"/docs/{tested,release-notes,reference/commands}.md
 }
 
 server() {

@@ -1,16 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The F1 window embeds the guide's pages and pictures.
-set(docs ${CMAKE_SOURCE_DIR}/docs)
-file(GLOB guide CONFIGURE_DEPENDS ${docs}/guide/*.md ${docs}/systems/*.md ${docs}/terms.md
-  ${docs}/install.md ${docs}/limits.md)
-file(GLOB images CONFIGURE_DEPENDS ${docs}/images/*.png)
-foreach(files IN ITEMS guide images)
-  list(TRANSFORM ${files} REPLACE "^.*/([^/]+)$" "<file alias=\"\\1\">\\0</file>")
-  list(JOIN ${files} "\n" ${files})
-endforeach()
+list(TRANSFORM quorate_manual REPLACE ".+" "<file alias=\"\\0\">${CMAKE_SOURCE_DIR}/\\0</file>" OUTPUT_VARIABLE files)
+list(JOIN files "\n" files)
 file(CONFIGURE OUTPUT guide.qrc @ONLY CONTENT [[<RCC>
-<qresource prefix="/quorate/guide">@guide@</qresource>
-<qresource prefix="/quorate/images">@images@</qresource>
+<qresource prefix="/quorate/manual">@files@</qresource>
 </RCC>
 ]])
 

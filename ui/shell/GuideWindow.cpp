@@ -4,7 +4,7 @@
 #include "core/base/PlainFile.h"
 
 #include <QCoreApplication>
-#include <QDir>
+#include <QDirIterator>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -29,6 +29,14 @@ namespace {
 
 constexpr std::chrono::milliseconds kTypingPause{250};
 constexpr qint64 kGuidePageMax = 1024 * 1024;
+constexpr QLatin1String kManualRoot(":/quorate/manual");
+constexpr QLatin1String kGuideIndex("/docs/guide/index.md");
+
+/// The other files open only through a link.
+bool isListedPage(const QString& path)
+{
+    return path.startsWith(u"/docs/") && path.endsWith(u".md") && !path.contains(u"/adr/");
+}
 
 /// Whether `text` contains all the words, in any order.
 bool holds(const QString& text, const QString& words)
@@ -129,24 +137,33 @@ GuideWindow::GuideWindow(const Theme& theme, QWidget* parent)
 void GuideWindow::readPages()
 {
     initGuideResources();
-    const QDir folder(QStringLiteral(":/quorate/guide"));
-    for (const QString& file : folder.entryList(QDir::Files, QDir::Name)) {
-        const auto bytes = readPlainFile(folder.filePath(file), kGuidePageMax);
+    static const QRegularExpression picture(QStringLiteral(R"(\]\([a-z./]*images/)"));
+    static const QRegularExpression link(QStringLiteral(R"(\]\(([^)#]+))"));
+    QStringList order{kGuideIndex};
+    for (QDirIterator it(kManualRoot, {QStringLiteral("*.md"), QStringLiteral("*.json")},
+                         QDir::Files, QDirIterator::Subdirectories);
+         it.hasNext();) {
+        const auto bytes = readPlainFile(it.next(), kGuidePageMax);
         if (!bytes) {
             continue;
         }
         Page page;
-        page.name = file.section(QLatin1Char('.'), 0, 0);
-        page.text = QString::fromUtf8(*bytes).replace(QLatin1String("](../images/"),
-                                                      QLatin1String("](picture:"));
+        page.path = it.filePath().mid(kManualRoot.size());
+        page.text = QString::fromUtf8(*bytes).replace(picture, QStringLiteral("](picture:"));
+        if (page.path.endsWith(u".json")) {
+            page.text = QStringLiteral("# %1\n```\n%2\n```").arg(it.fileName(), page.text);
+        }
         page.title = page.text.section(QLatin1Char('\n'), 0, 0).remove(QLatin1Char('#')).trimmed();
-        const bool isFirst = page.name == QLatin1String("index");
-        m_pages.insert(isFirst ? m_pages.begin() : m_pages.end(), std::move(page));
+        if (page.path == kGuideIndex) { // its links give the order
+            for (const auto& match : link.globalMatch(page.text)) {
+                order.append(QUrl(page.path).resolved(QUrl(match.captured(1))).path());
+            }
+        }
+        m_pages.push_back(std::move(page));
     }
-    const QString index = m_pages.front().text; // its links give the order
-    std::ranges::stable_sort(m_pages.begin() + 1, m_pages.end(), {}, [&index](const Page& page) {
-        return static_cast<size_t>(
-            index.indexOf(page.name + QLatin1String(".md"))); // unlisted: last
+    std::ranges::sort(m_pages, {}, [&order](const Page& page) {
+        return std::tuple(!isListedPage(page.path), page.path.contains(u"/reference/"),
+                          !order.contains(page.path), order.indexOf(page.path), page.path);
     });
 }
 
@@ -158,27 +175,36 @@ void GuideWindow::search(const QString& words)
 
 void GuideWindow::openPage(const QString& name)
 {
-    const auto page = std::ranges::find(m_pages, name, &Page::name);
-    if (page != m_pages.end()) {
-        if (!m_search->text().isEmpty()) {
-            search({});
-        }
-        m_list->setCurrentRow(static_cast<int>(page - m_pages.begin()));
+    if (!openPath(QStringLiteral("/docs/guide/%1.md").arg(name))) {
+        openPath(QStringLiteral("/docs/systems/%1.md").arg(name));
     }
+}
+
+bool GuideWindow::openPath(const QString& path)
+{
+    const auto page = std::ranges::find(m_pages, path, &Page::path);
+    if (page == m_pages.end()) {
+        return false;
+    }
+    if (!m_search->text().isEmpty()) {
+        search({});
+    }
+    const auto index = static_cast<int>(page - m_pages.begin());
+    m_list->setCurrentRow(isListedPage(path) ? index : -1);
+    if (m_shownPath != path) {
+        showPage(index);
+    }
+    return true;
 }
 
 bool GuideWindow::followLink(const QUrl& link)
 {
     static const QRegularExpression punctuation(QStringLiteral(R"([^\w -])"));
-    if (const QString name = link.fileName().section(u'.', 0, 0);
-        !link.path().isEmpty() || !link.isRelative()) {
-        if (!link.isRelative() || std::ranges::count(m_pages, name, &Page::name) == 0) {
-            QToolTip::showText(QCursor::pos(),
-                               tr("This is not part of the guide: %1").arg(link.toString()),
-                               m_text);
-            return false;
-        }
-        openPage(name);
+    if (!link.isRelative()
+        || (!link.path().isEmpty() && !openPath(QUrl(m_shownPath).resolved(link).path()))) {
+        QToolTip::showText(QCursor::pos(),
+                           tr("This is not part of the guide: %1").arg(link.toString()), m_text);
+        return false;
     }
     for (QTextBlock block = m_text->document()->begin(); block.isValid(); block = block.next()) {
         if (block.blockFormat().headingLevel() > 0
@@ -198,7 +224,8 @@ void GuideWindow::showList()
     m_list->clear();
     for (size_t index = 0; index < m_pages.size(); ++index) {
         const Page& page = m_pages[index];
-        if (holds(page.title + QLatin1Char('\n') + page.text, m_search->text())) {
+        if (isListedPage(page.path)
+            && holds(page.title + QLatin1Char('\n') + page.text, m_search->text())) {
             auto* item = new QListWidgetItem(page.title, m_list);
             item->setData(Qt::UserRole, static_cast<int>(index));
         }
@@ -213,6 +240,7 @@ void GuideWindow::showList()
 
 void GuideWindow::showPage(int index)
 {
+    m_shownPath = m_pages[static_cast<size_t>(index)].path;
     m_text->setMarkdown(m_pages[static_cast<size_t>(index)].text);
     QTextCursor all(m_text->document());
     all.beginEditBlock(); // lays the page out once, not after every change
@@ -246,7 +274,7 @@ void GuideWindow::fitPictures()
     for (QTextCursor at = document.find(marker); !at.isNull(); at = document.find(marker, at)) {
         QTextImageFormat format = at.charFormat().toImageFormat();
         const QUrl name(format.name());
-        const QImage picture(QStringLiteral(":/quorate/images/") + name.path());
+        const QImage picture(kManualRoot + QStringLiteral("/docs/images/") + name.path());
         if (picture.isNull()) {
             continue;
         }

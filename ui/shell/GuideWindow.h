@@ -27,11 +27,12 @@ protected:
 
 private:
     struct Page {
-        QString name{};
+        QString path{}; ///< "/docs/guide/upgrade.md"
         QString title{};
         QString text{}; ///< Markdown
     };
     void readPages();
+    bool openPath(const QString& path);
     void showList();
     void showPage(int index);
     void fitPictures();
@@ -39,6 +40,7 @@ private:
 
     const Theme& m_theme;
     std::vector<Page> m_pages;
+    QString m_shownPath;
     QLineEdit* m_search = nullptr;
     QListWidget* m_list = nullptr;
     QTextBrowser* m_text = nullptr;

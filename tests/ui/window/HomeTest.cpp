@@ -341,6 +341,18 @@ TEST_F(Home, APackageThatIsDroppedOnAnyPageIsInTheWizard)
     EXPECT_EQ(window->upgradePane().wizard()->controller().files().path(), path);
 }
 
+QStringList manualPages()
+{
+    QStringList pages;
+    for (const QString& folder :
+         {u"docs/"_qs, u"docs/guide/"_qs, u"docs/systems/"_qs, u"docs/reference/"_qs}) {
+        for (const QString& name : QDir(test::sourcePath(folder)).entryList({u"*.md"_qs})) {
+            pages.append(u'/' + folder + name);
+        }
+    }
+    return pages;
+}
+
 TEST_F(Home, TheGuideIsWholeAndFindsWhatIsAskedFor)
 {
     openUnpainted(fixtures::gatewayProd());
@@ -349,16 +361,7 @@ TEST_F(Home, TheGuideIsWholeAndFindsWhatIsAskedFor)
     const auto* pages = guide->findChild<QListWidget*>(QStringLiteral("guidePages"));
     const auto* text = guide->findChild<QTextBrowser*>(QStringLiteral("guideText"));
     const int all = pages->count();
-    const QDir folder(test::sourcePath(QStringLiteral("docs/guide")));
-    const QStringList files =
-        folder.entryList({QStringLiteral("*.md")})
-        + QDir(test::sourcePath(QStringLiteral("docs/systems"))).entryList(QDir::Files);
-    EXPECT_GE(files.size(), 9);
-    for (const QString& file : files) {
-        EXPECT_TRUE(QFile::exists(QStringLiteral(":/quorate/guide/") + file))
-            << file.toStdString() << " is not embedded";
-    }
-    EXPECT_EQ(all, files.size() + 3) << "and the terms, the installation and the limits";
+    EXPECT_EQ(all, manualPages().size());
     guide->openPage(QStringLiteral("metering"));
     QTest::keyClick(guide->findChild<QLineEdit*>(), Qt::Key_PageDown);
     EXPECT_GT(text->verticalScrollBar()->value(), 0);
@@ -385,17 +388,13 @@ TEST_F(Home, KeepsTheFocusOnTheSameNeedAsTimePasses)
 TEST_F(Home, EveryLinkWithinTheGuideLeadsToItsSection)
 {
     GuideWindow guide(theme, nullptr);
-    const QRegularExpression link(uR"(\]\(([./a-z-]*\.md)?#([^)]+)\))"_qs);
+    const QRegularExpression link(uR"(\]\(([\w./-]+\.(?:md|json))?(#[^)]+)?\))"_qs);
     std::set<QString> targets;
-    for (const QFileInfo& file : QDir(u":/quorate/guide"_qs).entryInfoList()) {
-        QFile page(file.filePath());
-        ASSERT_TRUE(page.open(QIODevice::ReadOnly));
+    for (const QString& path : manualPages()) {
+        QFile page(u":/quorate/manual"_qs + path);
+        ASSERT_TRUE(page.open(QIODevice::ReadOnly)) << path.toStdString();
         for (const auto& match : link.globalMatch(QString::fromUtf8(page.readAll()))) {
-            const QString name =
-                match.hasCaptured(1) ? QFileInfo(match.captured(1)).fileName() : file.fileName();
-            if (file.dir().exists(name)) {
-                targets.insert(name + u'#' + match.captured(2));
-            }
+            targets.insert(QUrl(path).resolved(QUrl(match.captured(1))).path() + match.captured(2));
         }
     }
     EXPECT_GT(targets.size(), 30U);
@@ -403,9 +402,14 @@ TEST_F(Home, EveryLinkWithinTheGuideLeadsToItsSection)
         EXPECT_TRUE(guide.followLink(QUrl(target))) << target.toStdString();
     }
     guide.show();
-    guide.openPage(u"upgrade"_qs);
-    ASSERT_TRUE(guide.followLink(QUrl(u"#interruptions"_qs)));
     const auto* text = guide.findChild<QTextBrowser*>();
+    guide.openPage(u"etcd"_qs);
+    EXPECT_FALSE(text->toPlainText().startsWith(u"Reference"));
+    ASSERT_TRUE(guide.followLink(QUrl(u"../quoratectl.schema.json"_qs)));
+    EXPECT_TRUE(text->toPlainText().contains(u"$schema"));
+    ASSERT_TRUE(guide.followLink(QUrl(u"reference/etcd.md"_qs)));
+    EXPECT_TRUE(text->toPlainText().startsWith(u"Reference: etcd"));
+    ASSERT_TRUE(guide.followLink(QUrl(u"#checks"_qs)));
     EXPECT_GT(text->verticalScrollBar()->value(), 0);
     EXPECT_LT(text->cursorRect().top(), text->height() / 4);
     EXPECT_FALSE(guide.followLink(QUrl(u"#no-such-section"_qs)));

@@ -179,7 +179,7 @@ TEST_F(Shell, TheGuideOpensAtThePageOfThePaneAndFitsItsPictures)
         }
     }
     EXPECT_GT(count, 0);
-    EXPECT_EQ(QDir(u":/quorate/images"_qs).entryList(QDir::Files),
+    EXPECT_EQ(QDir(u":/quorate/manual/docs/images"_qs).entryList(QDir::Files),
               QDir(test::sourcePath(u"docs/images"_qs)).entryList({u"*.png"_qs}));
 }
 
