@@ -241,12 +241,14 @@ void GuideWindow::showList()
 void GuideWindow::showPage(int index)
 {
     m_shownPath = m_pages[static_cast<size_t>(index)].path;
+    m_text->document()->setLayoutEnabled(false); // or it is laid out again for every table cell
     m_text->setMarkdown(m_pages[static_cast<size_t>(index)].text);
     QTextCursor all(m_text->document());
-    all.beginEditBlock(); // lays the page out once, not after every change
+    all.beginEditBlock();
     typeset(*m_text->document(), m_theme);
     fitPictures();
     all.endEditBlock();
+    m_text->document()->setLayoutEnabled(true);
     mark();
 }
 
