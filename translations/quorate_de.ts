@@ -13740,10 +13740,6 @@
         <translation>einen Parameter des Verfahrens setzen (mehrfach möglich)</translation>
     </message>
     <message>
-        <source>List all procedures, or those for one cluster</source>
-        <translation>Alle Verfahren oder die eines Clusters auflisten</translation>
-    </message>
-    <message>
         <source>Compare the cluster&apos;s procedures and show which ones apply</source>
         <translation>Die Verfahren des Clusters vergleichen und anzeigen, welche anwendbar sind</translation>
     </message>
@@ -14244,10 +14240,6 @@
         <translation>Den manuellen Schritt als nicht erledigt markieren</translation>
     </message>
     <message>
-        <source>Mark a run&apos;s pending cleanup as done manually</source>
-        <translation>Die Aufräumaufgaben eines Laufs als manuell erledigt markieren</translation>
-    </message>
-    <message>
         <source>KIND</source>
         <translation>ART</translation>
     </message>
@@ -14575,18 +14567,6 @@ Global options
 </source>
         <translation>
 Globale Optionen
-</translation>
-    </message>
-    <message>
-        <source>Alias: %1
-</source>
-        <translation>Alias: %1
-</translation>
-    </message>
-    <message>
-        <source>For global options, run quoratectl --help.
-</source>
-        <translation>Die globalen Optionen zeigt quoratectl --help.
 </translation>
     </message>
     <message>
@@ -15188,10 +15168,6 @@ Globale Optionen
     <message>
         <source>The erased data can be recovered only by upgrading again and restoring the backup that this run took. That backup cannot be restored on the older version.</source>
         <translation>Die gelöschten Daten lassen sich nur zurückholen, indem Sie das Upgrade wiederholen und die Sicherung dieses Laufs wiederherstellen. Auf der älteren Version kann diese Sicherung nicht wiederhergestellt werden.</translation>
-    </message>
-    <message>
-        <source>Only a single appliance that is not in a cluster can be downgraded.</source>
-        <translation>Ein Downgrade ist nur für eine einzelne Appliance möglich, die zu keinem Cluster gehört.</translation>
     </message>
     <message>
         <source>How long a node must stay healthy before the run continues (at least 10 s)</source>
@@ -16706,16 +16682,8 @@ Globale Optionen
         <translation>Verlagert der Load Balancer die Benutzer von selbst?</translation>
     </message>
     <message>
-        <source>Install the staged package on {node}</source>
-        <translation>Bereitgestelltes Paket auf {node} installieren</translation>
-    </message>
-    <message>
         <source>The selected package is {target-version}.</source>
         <translation>Das ausgewählte Paket ist {target-version}.</translation>
-    </message>
-    <message>
-        <source>Under Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Install Service Package, choose From Staged Package and click Install Now. Do not select &quot;Delete all system and user data&quot;, which erases the configuration, and the keys and certificates of a FIPS appliance. {node} reboots and then upgrades the other members by itself, so do not install anything on them.</source>
-        <translation>Wählen Sie unter Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Install Service Package die Option From Staged Package, und klicken Sie auf Install Now. Wählen Sie nicht &quot;Delete all system and user data&quot;; das löscht die Konfiguration und bei einer FIPS-Appliance auch Schlüssel und Zertifikate. {node} startet neu und aktualisiert dann die anderen Mitglieder selbst; installieren Sie dort also nichts.</translation>
     </message>
     <message>
         <source>Has the installation started?</source>
@@ -20114,10 +20082,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>continue although this check fails (may be repeated)</source>
         <translation>fortfahren, obwohl diese Prüfung fehlschlägt (mehrfach möglich)</translation>
-    </message>
-    <message>
-        <source>To roll back: quoratectl run rollback %1</source>
-        <translation>Zum Rollback: quoratectl run rollback %1</translation>
     </message>
     <message>
         <source>To continue anyway: quoratectl run override %1 %2</source>
@@ -23920,10 +23884,6 @@ worker.ajp13_worker.secret=changeit</translation>
         <translation>Legen Sie DNS-Namen und Zertifikat des Clusters fest und nehmen Sie erst dann die anderen Knoten auf.</translation>
     </message>
     <message>
-        <source>Open Cluster Management &gt; Nodes, and then its help. Follow the steps for a graceful shutdown on {node}.</source>
-        <translation>Öffnen Sie Cluster Management &gt; Nodes und dort die Hilfe. Führen Sie auf {node} die Schritte zum geordneten Herunterfahren aus.</translation>
-    </message>
-    <message>
         <source>Keep all other nodes running until you have started {node} again and it is Ready.</source>
         <translation>Lassen Sie alle anderen Knoten laufen, bis {node} wieder gestartet und bereit ist.</translation>
     </message>
@@ -24170,14 +24130,6 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>Is MSS uninstalled?</source>
         <translation>Ist MSS deinstalliert?</translation>
-    </message>
-    <message>
-        <source>Open Cluster Management &gt; Nodes, and then its help. Follow the steps for a graceful reboot on {node}, including those that return it to service. After a plain reboot, its services can be unavailable for five minutes or more.</source>
-        <translation>Öffnen Sie Cluster Management &gt; Nodes und dort die Hilfe. Führen Sie auf {node} die Schritte für einen geordneten Neustart aus, auch die zur Wiederinbetriebnahme. Nach einem einfachen Neustart können seine Dienste fünf Minuten oder länger ausfallen.</translation>
-    </message>
-    <message>
-        <source>Have you rebooted {node}?</source>
-        <translation>Haben Sie {node} neu gestartet?</translation>
     </message>
     <message>
         <source>Find snapshots of these nodes that were taken together: {nodes}. Shut down all nodes first, because one that kept running would pass its newer data on. Then revert each node, boot it, and check its clock. If this run has paused in the meantime, resume it.</source>
@@ -24542,10 +24494,6 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>The member is ready on the cluster&apos;s version</source>
         <translation>Das Mitglied ist mit der Version des Clusters bereit</translation>
-    </message>
-    <message>
-        <source>The package is already staged on every node</source>
-        <translation>Das Paket ist schon auf jedem Knoten bereitgestellt</translation>
     </message>
     <message>
         <source>Repair or enable the members that are not ready, or use the procedure pulse-disabled-member.</source>
@@ -25312,7 +25260,7 @@ worker.ajp13_worker.secret=changeit</translation>
         <translation>Verwenden Sie dieselbe Quorate-Version wie die andere Person oder verwerfen Sie den Lauf und planen Sie neu</translation>
     </message>
     <message>
-        <source>The plan was edited after the run began, so its digest has changed</source>
+        <source>The plan was edited after the run began, so its hash has changed</source>
         <translation>Der Plan wurde nach Beginn des Laufs bearbeitet, daher hat sich sein Hash geändert</translation>
     </message>
     <message>
@@ -26280,8 +26228,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Patroni auf {nodes} starten</translation>
     </message>
     <message>
-        <source>It is not running. A former primary rejoins as a replica, and writes that only it has are lost.</source>
-        <translation>Es läuft nicht. Ein früherer Primärserver tritt als Replikat wieder bei; Schreibvorgänge, die nur er hat, gehen verloren.</translation>
+        <source>This is safe for a replica. If the node was the primary, it rejoins as a replica, and writes that only it has are lost.</source>
+        <translation>Für ein Replikat ist das ungefährlich. War der Knoten der Primärserver, tritt er als Replikat wieder bei; Schreibvorgänge, die nur er hat, gehen verloren.</translation>
     </message>
     <message>
         <source>Stop the primary that does not hold the leader lock</source>
@@ -27571,6 +27519,356 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>{owner-ready} holds the leader lock, but Patroni has not demoted {nodes}. Writes that reach only {nodes} will be lost.</source>
         <translation>{owner-ready} hält die Leader-Sperre, aber Patroni hat {nodes} nicht herabgestuft. Schreibvorgänge, die nur {nodes} erreichen, gehen verloren.</translation>
+    </message>
+    <message>
+        <source>To roll back: quoratectl run rollback %1</source>
+        <translation>Zum Rollback: quoratectl run rollback %1</translation>
+    </message>
+    <message>
+        <source>List the IDs that --procedure accepts, for all systems or one cluster</source>
+        <translation>Die IDs für --procedure auflisten, für alle Systeme oder einen Cluster</translation>
+    </message>
+    <message>
+        <source>Confirm that you have done a run&apos;s remaining cleanup tasks yourself</source>
+        <translation>Bestätigen, dass Sie die restlichen Aufräumaufgaben eines Laufs selbst erledigt haben</translation>
+    </message>
+    <message>
+        <source>Get started</source>
+        <translation>Erste Schritte</translation>
+    </message>
+    <message>
+        <source>Find out what a host runs</source>
+        <translation>Ermitteln, was auf einem Host läuft</translation>
+    </message>
+    <message>
+        <source>Connect to a cluster and save it</source>
+        <translation>Mit einem Cluster verbinden und ihn speichern</translation>
+    </message>
+    <message>
+        <source>List what you can do on a cluster</source>
+        <translation>Auflisten, was auf einem Cluster möglich ist</translation>
+    </message>
+    <message>
+        <source>Check a cluster</source>
+        <translation>Einen Cluster prüfen</translation>
+    </message>
+    <message>
+        <source>Show the state of the cluster and its nodes</source>
+        <translation>Den Zustand des Clusters und seiner Knoten anzeigen</translation>
+    </message>
+    <message>
+        <source>List new versions and pending updates</source>
+        <translation>Neue Versionen und ausstehende Updates auflisten</translation>
+    </message>
+    <message>
+        <source>Check that every node would survive a restart</source>
+        <translation>Prüfen, ob jeder Knoten einen Neustart übersteht</translation>
+    </message>
+    <message>
+        <source>List the certificates and when they expire</source>
+        <translation>Die Zertifikate mit ihrem Ablaufdatum auflisten</translation>
+    </message>
+    <message>
+        <source>Make a change</source>
+        <translation>Eine Änderung vornehmen</translation>
+    </message>
+    <message>
+        <source>Upgrade the cluster, or run a saved plan</source>
+        <translation>Ein Upgrade oder einen gespeicherten Plan ausführen</translation>
+    </message>
+    <message>
+        <source>Save a plan to review and run later</source>
+        <translation>Einen Plan speichern, um ihn später auszuführen</translation>
+    </message>
+    <message>
+        <source>Make another node the leader or primary</source>
+        <translation>Die führende Rolle an einen anderen Knoten übergeben</translation>
+    </message>
+    <message>
+        <source>Reboot one node</source>
+        <translation>Einen Knoten neu starten</translation>
+    </message>
+    <message>
+        <source>When a run stops</source>
+        <translation>Wenn ein Lauf anhält</translation>
+    </message>
+    <message>
+        <source>Show why it stopped and what you can do</source>
+        <translation>Den Grund und die möglichen Aktionen anzeigen</translation>
+    </message>
+    <message>
+        <source>Continue the run</source>
+        <translation>Den Lauf fortsetzen</translation>
+    </message>
+    <message>
+        <source>Return to the previous version</source>
+        <translation>Zur vorherigen Version zurückkehren</translation>
+    </message>
+    <message>
+        <source>Monitor clusters, and upgrade them without losing quorum.
+
+Usage: quoratectl [OPTIONS] COMMAND …
+</source>
+        <translation>Cluster überwachen und ohne Quorumverlust aktualisieren.
+
+Aufruf: quoratectl [OPTIONEN] BEFEHL …
+</translation>
+    </message>
+    <message>
+        <source>
+Common options
+  --cluster NAME  Choose the cluster, if you have connected several
+  --json          Print JSON
+</source>
+        <translation>
+Häufige Optionen
+  --cluster NAME  Den Cluster wählen, wenn mehrere verbunden sind
+  --json          JSON ausgeben
+</translation>
+    </message>
+    <message>
+        <source>
+More help
+  help COMMAND    Show the options and examples of a command
+  help all        List all commands, global options and exit codes
+  help GROUP      List the commands of one of these groups:
+</source>
+        <translation>
+Weitere Hilfe
+  help BEFEHL     Die Optionen und Beispiele eines Befehls anzeigen
+  help all        Alle Befehle, globalen Optionen und Exit-Codes auflisten
+  help GRUPPE     Die Befehle einer dieser Gruppen auflisten:
+</translation>
+    </message>
+    <message>
+        <source>Examples</source>
+        <translation>Beispiele</translation>
+    </message>
+    <message>
+        <source>For global options, run quoratectl help all.
+</source>
+        <translation>Die globalen Optionen zeigt quoratectl help all.
+</translation>
+    </message>
+    <message>
+        <source>Set up the Security Proxy</source>
+        <translation>Security Proxy einrichten</translation>
+    </message>
+    <message>
+        <source>Set up Terminal ID Manager</source>
+        <translation>Terminal ID Manager einrichten</translation>
+    </message>
+    <message>
+        <source>Set up sign-on for z/OS</source>
+        <translation>Anmeldung für z/OS einrichten</translation>
+    </message>
+    <message>
+        <source>Set up sign-on for other hosts</source>
+        <translation>Anmeldung für andere Hosts einrichten</translation>
+    </message>
+    <message>
+        <source>Set up Advanced Authentication</source>
+        <translation>Advanced Authentication einrichten</translation>
+    </message>
+    <message>
+        <source>Open a shell in a pod</source>
+        <translation>Shell in einem Pod öffnen</translation>
+    </message>
+    <message>
+        <source>Set up SiteMinder</source>
+        <translation>SiteMinder einrichten</translation>
+    </message>
+    <message>
+        <source>Troubleshoot IIS</source>
+        <translation>IIS-Fehler suchen</translation>
+    </message>
+    <message>
+        <source>Set a password for metering reports</source>
+        <translation>Passwort für Nutzungsberichte festlegen</translation>
+    </message>
+    <message>
+        <source>Add capacity</source>
+        <translation>Kapazität erhöhen</translation>
+    </message>
+    <message>
+        <source>Only a single appliance that is not in a cluster can be downgraded. Remove the node with the task member-remove, and connect it alone. Quorate does not override this with &quot;ks_downgrade.sh -o&quot;.</source>
+        <translation>Ein Downgrade ist nur für eine einzelne Appliance möglich, die zu keinem Cluster gehört. Entfernen Sie den Knoten mit der Aufgabe member-remove, und verbinden Sie ihn allein. Quorate umgeht das nicht mit &quot;ks_downgrade.sh -o&quot;.</translation>
+    </message>
+    <message>
+        <source>kubeadm finds the container runtime</source>
+        <translation>kubeadm findet die Container-Runtime</translation>
+    </message>
+    <message>
+        <source>Enter the kubelet&apos;s socket there.</source>
+        <translation>Tragen Sie dort den Socket des Kubelets ein.</translation>
+    </message>
+    <message>
+        <source>Control plane on {node}</source>
+        <translation>Control Plane auf {node}</translation>
+    </message>
+    <message>
+        <source>Kubelet on {node}</source>
+        <translation>Kubelet auf {node}</translation>
+    </message>
+    <message>
+        <source>See article 7022208 in the vendor&apos;s knowledge base. The Concurrency Lock Timeout is under Settings &gt; Replication.</source>
+        <translation>Siehe Artikel 7022208 in der Wissensdatenbank des Herstellers. Das Concurrency Lock Timeout steht unter Settings &gt; Replication.</translation>
+    </message>
+    <message>
+        <source>Let several administrators work at once</source>
+        <translation>Mehrere Administratoren gleichzeitig arbeiten lassen</translation>
+    </message>
+    <message>
+        <source>The add-on is already installed. Activate it with its activation file and the task product-add.</source>
+        <translation>Das Add-on ist bereits installiert. Aktivieren Sie es mit seiner Aktivierungsdatei und der Aufgabe product-add.</translation>
+    </message>
+    <message>
+        <source>Open port 3000 for clients, on every node and on the load balancer.</source>
+        <translation>Öffnen Sie Port 3000 für Clients, auf jedem Knoten und am Load Balancer.</translation>
+    </message>
+    <message>
+        <source>Enable the proxy and make it trust MSS, as &quot;Security Proxy Server&quot; in the help of MSS describes.</source>
+        <translation>Schalten Sie den Proxy ein und lassen Sie ihn MSS vertrauen, wie unter &quot;Security Proxy Server&quot; in der Hilfe von MSS beschrieben.</translation>
+    </message>
+    <message>
+        <source>Configure it as the Terminal ID Manager Guide describes.</source>
+        <translation>Konfigurieren Sie es wie im Terminal ID Manager Guide beschrieben.</translation>
+    </message>
+    <message>
+        <source>Make sure that DCAS is installed on the mainframe.</source>
+        <translation>Stellen Sie sicher, dass DCAS auf dem Mainframe installiert ist.</translation>
+    </message>
+    <message>
+        <source>Make sure that MSS authorises users through LDAP, and that users and administrators have a terminal emulator.</source>
+        <translation>Stellen Sie sicher, dass MSS Benutzer über LDAP autorisiert und dass Benutzer und Administratoren einen Terminalemulator haben.</translation>
+    </message>
+    <message>
+        <source>Install activation.automated_signon_for_mainframe-VERSION.jaw with the task product-add. It is licensed separately.</source>
+        <translation>Installieren Sie activation.automated_signon_for_mainframe-VERSION.jaw mit der Aufgabe product-add. Dafür ist eine eigene Lizenz nötig.</translation>
+    </message>
+    <message>
+        <source>Configure z/OS, MSS and the emulator, as the Administrator Guide of Automated Sign-On for Mainframe describes.</source>
+        <translation>Konfigurieren Sie z/OS, MSS und den Emulator wie im Administrator Guide von Automated Sign-On for Mainframe beschrieben.</translation>
+    </message>
+    <message>
+        <source>Install activation.automated_signon_for_hostaccess-VERSION.jaw with the task product-add. It is licensed separately.</source>
+        <translation>Installieren Sie activation.automated_signon_for_hostaccess-VERSION.jaw mit der Aufgabe product-add. Dafür ist eine eigene Lizenz nötig.</translation>
+    </message>
+    <message>
+        <source>Configure the host, MSS and the emulator. See &quot;Configuring MSS Automated Sign-on for Host Access&quot; in the MSS Administrator Guide.</source>
+        <translation>Konfigurieren Sie den Host, MSS und den Emulator. Siehe &quot;Configuring MSS Automated Sign-on for Host Access&quot; im MSS Administrator Guide.</translation>
+    </message>
+    <message>
+        <source>You need an Advanced Authentication server on a machine of its own. Note its address and port.</source>
+        <translation>Sie brauchen einen Advanced-Authentication-Server auf einem eigenen Rechner. Notieren Sie seine Adresse und seinen Port.</translation>
+    </message>
+    <message>
+        <source>Install activation.advanced_authentication-VERSION.jaw with the task product-add. It is licensed separately.</source>
+        <translation>Installieren Sie activation.advanced_authentication-VERSION.jaw mit der Aufgabe product-add. Dafür ist eine eigene Lizenz nötig.</translation>
+    </message>
+    <message>
+        <source>Under Configure Settings &gt; Authentication &amp; Authorization, choose Micro Focus Advanced Authentication, and follow that page&apos;s help.</source>
+        <translation>Wählen Sie unter Configure Settings &gt; Authentication &amp; Authorization die Option Micro Focus Advanced Authentication, und folgen Sie der Hilfe dieser Seite.</translation>
+    </message>
+    <message>
+        <source>Set up the authentication methods on that server, as its manual describes.</source>
+        <translation>Richten Sie die Authentifizierungsmethoden auf diesem Server ein, wie in seinem Handbuch beschrieben.</translation>
+    </message>
+    <message>
+        <source>Under Workloads &gt; Pods, choose Exec in the pod&apos;s menu.</source>
+        <translation>Wählen Sie unter Workloads &gt; Pods im Menü des Pods Exec.</translation>
+    </message>
+    <message>
+        <source>Install SiteMinder&apos;s Web Agent in IIS and have it protect the site, as SiteMinder&apos;s manual describes.</source>
+        <translation>Installieren Sie den Web Agent von SiteMinder in IIS und lassen Sie ihn die Site schützen, wie im Handbuch von SiteMinder beschrieben.</translation>
+    </message>
+    <message>
+        <source>Put IIS in front of the cluster with the task web-server.</source>
+        <translation>Schalten Sie IIS mit der Aufgabe web-server vor den Cluster.</translation>
+    </message>
+    <message>
+        <source>Turn on SiteMinder authentication as the MSS Administrator Guide describes.</source>
+        <translation>Schalten Sie die SiteMinder-Authentifizierung ein, wie im MSS Administrator Guide beschrieben.</translation>
+    </message>
+    <message>
+        <source>On the IIS server, check that the cluster&apos;s DNS name resolves, and that no firewall blocks its ports 443 and 8001.</source>
+        <translation>Prüfen Sie auf dem IIS-Server, ob der DNS-Name des Clusters aufgelöst wird und keine Firewall dessen Ports 443 und 8001 sperrt.</translation>
+    </message>
+    <message>
+        <source>Check that IIS signs the user in before the request reaches MSS.</source>
+        <translation>Prüfen Sie, ob IIS den Benutzer anmeldet, bevor die Anfrage MSS erreicht.</translation>
+    </message>
+    <message>
+        <source>For HTTP status 500, open the page on the IIS server itself, where IIS shows the details.</source>
+        <translation>Öffnen Sie bei HTTP-Status 500 die Seite auf dem IIS-Server selbst; dort zeigt IIS die Einzelheiten.</translation>
+    </message>
+    <message>
+        <source>Read the logs of IIS and the Windows event log. For the redirector&apos;s logs, temporarily set log_level=debug in isapi_redirect.properties and isapi_redirect_sec.properties.</source>
+        <translation>Lesen Sie die Protokolle von IIS und das Windows-Ereignisprotokoll. Setzen Sie für die Protokolle des Redirectors vorübergehend log_level=debug in isapi_redirect.properties und isapi_redirect_sec.properties.</translation>
+    </message>
+    <message>
+        <source>If a change has no effect, restart IIS or redeploy mss-mss-server. Both can interrupt users.</source>
+        <translation>Wirkt eine Änderung nicht, starten Sie IIS neu oder stellen Sie mss-mss-server neu bereit. Beides kann Benutzer unterbrechen.</translation>
+    </message>
+    <message>
+        <source>A separate password lets users who are not administrators read the reports. See the help of the Metering Console, under Cluster Management &gt; Services &gt; mss-metering.</source>
+        <translation>Mit einem eigenen Passwort können auch Benutzer ohne Administratorrechte die Berichte lesen. Siehe die Hilfe der Metering Console unter Cluster Management &gt; Services &gt; mss-metering.</translation>
+    </message>
+    <message>
+        <source>Point kubectl at another node, with the kubeconfig from Cluster Management &gt; Advanced. Look up the NAME of {node} with &quot;kubectl get nodes&quot;.</source>
+        <translation>Richten Sie kubectl mit der kubeconfig aus Cluster Management &gt; Advanced auf einen anderen Knoten. Ermitteln Sie mit &quot;kubectl get nodes&quot; den Namen (NAME) von {node}.</translation>
+    </message>
+    <message>
+        <source>Run &quot;kubectl drain NAME --ignore-daemonsets --delete-emptydir-data&quot;. It moves the pods away and deletes their temporary files.</source>
+        <translation>Führen Sie &quot;kubectl drain NAME --ignore-daemonsets --delete-emptydir-data&quot; aus. Das verlagert die Pods und löscht ihre temporären Dateien.</translation>
+    </message>
+    <message>
+        <source>Once the drain has succeeded, shut down {node} from its operating system or appliance console.</source>
+        <translation>Fahren Sie {node} über das Betriebssystem oder die Appliance-Konsole herunter, sobald das Leeren gelungen ist.</translation>
+    </message>
+    <message>
+        <source>When the node is Ready again, or if you stop early, run &quot;kubectl uncordon NAME&quot;.</source>
+        <translation>Führen Sie &quot;kubectl uncordon NAME&quot; aus, wenn der Knoten wieder bereit ist oder Sie vorzeitig abbrechen.</translation>
+    </message>
+    <message>
+        <source>These are the usual steps for Kubernetes. If the help of Cluster Management &gt; Nodes gives other steps, follow those.</source>
+        <translation>Dies sind die üblichen Schritte für Kubernetes. Nennt die Hilfe zu Cluster Management &gt; Nodes andere Schritte, folgen Sie diesen.</translation>
+    </message>
+    <message>
+        <source>Prefer larger nodes to more nodes. To leave room for the work of a failed node, the vendor advises twice the requirements. For the minimum, that makes 16 CPU cores and 32 GB of memory.</source>
+        <translation>Größere Knoten sind besser als mehr Knoten. Als Reserve für die Arbeit eines ausgefallenen Knotens rät der Hersteller zum Doppelten der Anforderungen. Beim Minimum sind das 16 CPU-Kerne und 32 GB Arbeitsspeicher.</translation>
+    </message>
+    <message>
+        <source>Enlarge one node at a time. Use the task shutdown, and add the cores and memory while the node is off.</source>
+        <translation>Vergrößern Sie einen Knoten nach dem anderen. Verwenden Sie die Aufgabe shutdown, und ergänzen Sie Kerne und Speicher, während der Knoten aus ist.</translation>
+    </message>
+    <message>
+        <source>If that is not enough, add nodes in pairs with the task member-add, so that their number stays odd.</source>
+        <translation>Reicht das nicht, fügen Sie mit der Aufgabe member-add Knoten paarweise hinzu, damit ihre Anzahl ungerade bleibt.</translation>
+    </message>
+    <message>
+        <source>The ports for the Security Proxy and IIS are available</source>
+        <translation>Die Ports für Security Proxy und IIS sind verfügbar</translation>
+    </message>
+    <message>
+        <source>Free and open port 3000 if you use the Security Proxy, and port 8001 if you use single sign-on through IIS.</source>
+        <translation>Machen Sie Port 3000 frei und öffnen Sie ihn, wenn Sie den Security Proxy verwenden, ebenso Port 8001 für Single Sign-on über IIS.</translation>
+    </message>
+    <message>
+        <source>These are the usual steps for Kubernetes. If the help of Cluster Management &gt; Nodes gives other steps, follow those. Point kubectl at another node, with the kubeconfig from Cluster Management &gt; Advanced. Look up the NAME of {node} with &quot;kubectl get nodes&quot;. Run &quot;kubectl drain NAME --ignore-daemonsets --delete-emptydir-data&quot;. It moves the pods away and deletes their temporary files. Once the drain has succeeded, reboot {node}. When the node is Ready again, or if you stop early, run &quot;kubectl uncordon NAME&quot;.</source>
+        <translation>Dies sind die üblichen Schritte für Kubernetes. Nennt die Hilfe zu Cluster Management &gt; Nodes andere Schritte, folgen Sie diesen. Richten Sie kubectl mit der kubeconfig aus Cluster Management &gt; Advanced auf einen anderen Knoten. Ermitteln Sie mit &quot;kubectl get nodes&quot; den Namen (NAME) von {node}. Führen Sie &quot;kubectl drain NAME --ignore-daemonsets --delete-emptydir-data&quot; aus. Das verlagert die Pods und löscht ihre temporären Dateien. Starten Sie {node} neu, sobald das Leeren gelungen ist. Führen Sie &quot;kubectl uncordon NAME&quot; aus, wenn der Knoten wieder bereit ist oder Sie vorzeitig abbrechen.</translation>
+    </message>
+    <message>
+        <source>Have you rebooted and uncordoned {node}?</source>
+        <translation>Haben Sie {node} neu gestartet und wieder freigegeben?</translation>
+    </message>
+    <message>
+        <source>Skip staging (the package is already staged or will be installed from a file)</source>
+        <translation>Nicht bereitstellen (das Paket ist schon bereitgestellt oder wird aus einer Datei installiert)</translation>
+    </message>
+    <message>
+        <source>Under Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Install Service Package, choose From Staged Package, or the package file if you have not staged it, and click Install Now. Do not select &quot;Delete all system and user data&quot;, which erases the configuration, and the keys and certificates of a FIPS appliance. {node} reboots and then upgrades the other members by itself, so do not install anything on them.</source>
+        <translation>Wählen Sie unter Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Install Service Package die Option From Staged Package oder, wenn Sie nichts bereitgestellt haben, die Paketdatei, und klicken Sie auf Install Now. Wählen Sie nicht &quot;Delete all system and user data&quot;; das löscht die Konfiguration und bei einer FIPS-Appliance auch Schlüssel und Zertifikate. {node} startet neu und aktualisiert dann die anderen Mitglieder selbst; installieren Sie dort also nichts.</translation>
     </message>
 </context>
 <context>
@@ -32050,6 +32348,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>The run waits until %1, and then asks you what to do.</source>
         <translation>Der Lauf wartet bis %1 und fragt dann, wie es weitergehen soll.</translation>
+    </message>
+    <message>
+        <source>%1: phase %2 of %3</source>
+        <translation>%1: Phase %2 von %3</translation>
+    </message>
+    <message>
+        <source>Point of no return reached</source>
+        <translation>Ab jetzt gibt es kein Zurück mehr</translation>
     </message>
 </context>
 <context>

@@ -190,7 +190,7 @@ const Commands& listedCommands()
     static const Commands list = [] {
         Commands all = commands();
         std::erase_if(all, [](const CommandSpec& command) {
-            return QByteArrayList{"services", "run rollback"}.contains(command.words);
+            return QByteArray(command.words) == "services";
         });
         return all;
     }();

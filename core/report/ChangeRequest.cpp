@@ -87,9 +87,8 @@ QString whenItRuns(const Plan& plan, TimePoint now)
     const auto manual =
         std::ranges::count(plan.steps, procedure::StepKind::Manual, &PlanStep::kind);
     return linesOf(
-        {scheduled
-             ? u"Intended start: %1 (not covered by the digest)."_qs.arg(windowTime(*scheduled))
-             : QString(),
+        {scheduled ? u"Intended start: %1 (not covered by the hash)."_qs.arg(windowTime(*scheduled))
+                   : QString(),
          start ? u"Earliest start: %1."_qs.arg(windowTime(*start))
                : u"The plan sets no earliest start."_qs,
          end ? u"Latest end: %1."_qs.arg(windowTime(*end)) : QString(),
@@ -202,9 +201,9 @@ doc::Document changeRequest(const Plan& plan, TimePoint now, const TextList& not
              {u"Checks"_qs, plannedChecks(plan)},
              {u"Point of no return"_qs, pointOfNoReturn(plan)},
              {u"Rollback"_qs, rollbackOf(plan)},
-             {u"Plan digest"_qs, hash, true},
+             {u"Plan hash"_qs, hash, true},
              {u"Planned"_qs,
-              u"%1. This document describes the plan, not the current state of the cluster. Quorate refuses to start a plan that no longer fits. The digest covers what the plan does, and is not the checksum of its file. Compare it with the one in the run report."_qs
+              u"%1. This document describes the plan, not the current state of the cluster. Quorate refuses to start a plan that no longer fits. The hash covers what the plan does, and is not the checksum of its file. Compare it with the one in the run report."_qs
                   .arg(detail::timeText(plan.plannedAt))}},
             true});
     detail::addRunbook(out, plan);

@@ -89,7 +89,7 @@ doc::Facts runFacts(const run::RunView& view, const procedure::Plan& plan, TimeP
                               ? toDurationText(*view.endedAt - *view.startedAt)
                               : QString()},
          {u"Run"_qs, view.id.value},
-         {u"Plan digest"_qs, u"SHA-256 %1"_qs.arg(view.planHash)}}};
+         {u"Plan hash"_qs, u"SHA-256 %1"_qs.arg(view.planHash)}}};
     std::ranges::move(detail::sourceFacts(plan), std::back_inserter(facts.items));
     facts.items.push_back({u"Report created"_qs, timeText(now)});
     return facts;

@@ -25,7 +25,7 @@ reject_new_version() { # host unit file
 
 fail_upgrade() {
   exits 1 ctl upgrade --plan plan.yaml --yes
-  expect_output 'quoratectl rollback'
+  expect_output 'quoratectl run rollback'
   expect_phase paused
   upgrade=$(run_json | jq -r .id)
 }

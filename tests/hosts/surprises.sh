@@ -77,7 +77,8 @@ member remove|host-1
 member replace|host-1 host-4
 recover|- it starts a run, which is admitted like that of upgrade
 backup restore|latest --confirm kv
-rollback|- it starts a run, which is admitted like that of upgrade (hosts_repairs_haproxy_rollback)
+run rollback|- it starts a run, which is admitted like that of upgrade (hosts_repairs_haproxy_rollback)
+rollback|- it shares its code with run rollback
 patch|- it starts a run, which is admitted like that of upgrade
 run take-over|- it continues a run, whose checks precede each node
 cert replace|- it starts a run

@@ -308,7 +308,7 @@ void MenuBar::showGuideOver(QWidget* owner)
     QString product;
     if (qobject_cast<ConnectDialog*>(owner) != nullptr) {
         const auto* hosts = owner->findChild<HostsPage*>();
-        page = hosts->isVisible() ? QStringLiteral("ssh") : QStringLiteral("connect");
+        page = QStringLiteral("connect");
         product = hosts->isVisible() ? hosts->system() : QString();
     } else if (qobject_cast<AlertsDialog*>(owner) != nullptr) {
         page = QStringLiteral("alerts");

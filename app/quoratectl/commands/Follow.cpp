@@ -253,7 +253,7 @@ private:
             if (view.phase != run::RunPhase::Succeeded
                 && service::canRollBack(m_session.services().runs(),
                                         m_session.services().upgrades(), view)) {
-                print(Text::tr("To roll back: quoratectl rollback %1").arg(view.id.value));
+                print(Text::tr("To roll back: quoratectl run rollback %1").arg(view.id.value));
             }
             for (const run::CommandOffer& offer : view.offers) {
                 if (!offer.check.isEmpty()) {

@@ -215,7 +215,7 @@ void sayRun(Session& session)
     if (service::offersRollback(session.services().upgrades(), *view)) {
         const auto back = service::rollbackRequest(session.services().runs(),
                                                    session.services().upgrades(), view->id);
-        print(back ? Text::tr("To roll back: quoratectl rollback %1").arg(view->id.value)
+        print(back ? Text::tr("To roll back: quoratectl run rollback %1").arg(view->id.value)
                    : Text::sentences({back.error().message, back.error().cure}));
     }
     for (const run::CommandOffer& offer : view->offers) {

@@ -176,7 +176,7 @@ Result<TakeOverOffer> takeOverOffer(const Context& context, ClusterService& clus
     const QString digest = procedure::planHash(offer.plan);
     if (digest != other->record.planHash) {
         offer.differences.push_back(
-            {Text::tr("The plan was edited after the run began, so its digest has changed"),
+            {Text::tr("The plan was edited after the run began, so its hash has changed"),
              {QLatin1String("- ") + other->record.planHash, QLatin1String("+ ") + digest}});
     }
     offer.differencesId = QLatin1String("plan-") + digest.left(kAcceptedDigestDigits);

@@ -397,7 +397,7 @@ recovery:
     if: [stopped, owner-ready]
     urgent: true
   - title: Start Patroni on {nodes}
-    text: It is not running. A former primary rejoins as a replica, and writes that only it has are lost.
+    text: This is safe for a replica. If the node was the primary, it rejoins as a replica, and writes that only it has are lost.
     when: [stopped]
     procedure: patroni-start
   - title: Stop the primary that does not hold the leader lock

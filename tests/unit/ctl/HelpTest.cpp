@@ -77,7 +77,7 @@ TEST(Help, AllListsEveryCommandButNoAlias)
             unlisted.append(name);
         }
     }
-    EXPECT_EQ(unlisted, QStringList({u"run rollback"_qs, u"services"_qs}));
+    EXPECT_EQ(unlisted, QStringList({u"services"_qs}));
     for (const OptionSpec& option : commonOptions()) {
         EXPECT_TRUE(all.contains(u"\n  %1 "_qs.arg(test::text(option.name)))) << option.name;
     }
