@@ -27301,8 +27301,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Jeder statische Pod hat genau ein Manifest</translation>
     </message>
     <message>
-        <source>Move the copy out of /etc/kubernetes/manifests.</source>
-        <translation>Verschieben Sie die Kopie aus /etc/kubernetes/manifests.</translation>
+        <source>On one host at a time, move the copy out of /etc/kubernetes/manifests. This restarts the pod, so wait until the node is ready again.</source>
+        <translation>Verschieben Sie die Kopie Host für Host aus /etc/kubernetes/manifests. Der Pod startet dabei neu; warten Sie, bis der Knoten wieder bereit ist.</translation>
     </message>
     <message>
         <source>The kubelet accepts the configuration on disk</source>
@@ -27325,8 +27325,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Das Upgrade erhält die Einstellungen des Kubelets</translation>
     </message>
     <message>
-        <source>Add them to the ConfigMap kubelet-config, or name a folder with patches in the setting patches.</source>
-        <translation>Tragen Sie sie in die ConfigMap kubelet-config ein, oder nennen Sie in der Einstellung patches einen Ordner mit Patches.</translation>
+        <source>Add them to the ConfigMap kubelet-config, which applies to all nodes, or name a folder with patches in the setting patches.</source>
+        <translation>Tragen Sie sie in die ConfigMap kubelet-config ein, die für alle Knoten gilt, oder nennen Sie in der Einstellung patches einen Ordner mit Patches.</translation>
     </message>
     <message>
         <source>No client uses an API that the new version removes</source>
@@ -27869,6 +27869,10 @@ Weitere Hilfe
     <message>
         <source>Under Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Install Service Package, choose From Staged Package, or the package file if you have not staged it, and click Install Now. Do not select &quot;Delete all system and user data&quot;, which erases the configuration, and the keys and certificates of a FIPS appliance. {node} reboots and then upgrades the other members by itself, so do not install anything on them.</source>
         <translation>Wählen Sie unter Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Install Service Package die Option From Staged Package oder, wenn Sie nichts bereitgestellt haben, die Paketdatei, und klicken Sie auf Install Now. Wählen Sie nicht &quot;Delete all system and user data&quot;; das löscht die Konfiguration und bei einer FIPS-Appliance auch Schlüssel und Zertifikate. {node} startet neu und aktualisiert dann die anderen Mitglieder selbst; installieren Sie dort also nichts.</translation>
+    </message>
+    <message>
+        <source>Repeat the step that failed</source>
+        <translation>Den fehlgeschlagenen Schritt wiederholen</translation>
     </message>
 </context>
 <context>

@@ -143,6 +143,13 @@ Text unharmedOf(const procedure::Plan& plan, const RunState& state)
                    ? Text::tr("Only %1 is out of service for this run").arg(state.nodeOut->value)
                    : Text::tr("No further commands are being sent to the node");
     }
+    // A drained node may still vote, and then it is not `nodeOut`.
+    const auto task =
+        std::find_if(state.obligations.rbegin(), state.obligations.rend(),
+                     [](const ObligationView& each) { return each.isOpen() && each.node; });
+    if (task != state.obligations.rend()) {
+        return Text::tr("Pending cleanup: %1").arg(task->text());
+    }
     return state.current < 0 ? Text::tr("No changes were made to any node")
                              : Text::tr("This run is not keeping any node out of service");
 }

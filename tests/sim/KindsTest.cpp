@@ -3,6 +3,7 @@
 #include "core/procedure/check/Checks.h"
 #include "core/procedure/plan/PlanSummary.h"
 #include "core/procedure/plan/Planner.h"
+#include "core/run/Queries.h"
 #include "core/run/SnapshotJson.h"
 #include "core/simulate/Driver.h"
 #include "core/system/PollResult.h"
@@ -289,6 +290,23 @@ TEST_F(Kinds, TheSummaryListsTheNodesAsTheirTurnsCome)
     EXPECT_TRUE(procedure::summarise(plan.value(), {})
                     .order.english()
                     .startsWith(u"%1, %2, %3"_qs.arg(host(2).value, host(3).value, host(1).value)));
+}
+
+TEST_F(Kinds, APauseNamesANodeThatIsDrainedButStillVotes)
+{
+    connect("member member member");
+    run::RunState state;
+    state.current = 0;
+    state.steps.resize(planned().value().steps.size());
+    state.obligations = {{.title = u"Cordoned"_qs, .openedAt = TimePoint(), .node = host(2)}};
+    const auto namesNode = [&] {
+        return run::attentionFor(planned().value(), state, u"paused"_qs, {})
+            .unharmed.english()
+            .contains(host(2).value);
+    };
+    EXPECT_TRUE(namesNode());
+    state.obligations.front().closedAt = TimePoint();
+    EXPECT_FALSE(namesNode());
 }
 
 TEST_F(Kinds, ANodeThatCannotBeAskedIsUnknown)

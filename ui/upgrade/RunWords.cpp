@@ -145,16 +145,18 @@ QString runStateText(const run::RunView& view, TimePoint now)
     if (view.endedAt) {
         return RunPage::tr("Ended %1").arg(sensibleTimeText(*view.endedAt, now));
     }
-    if (view.attention) {
-        return {};
+    const auto isPastReturn = [](const run::StepView& each) {
+        return each.isPointOfNoReturn && each.attempts > 0;
+    };
+    const QString noReturn = std::ranges::any_of(view.steps, isPastReturn)
+                                 ? RunPage::tr("Point of no return reached")
+                                 : QString();
+    if (view.attention) { // a failed installation may still be rolled back
+        return view.attention->isFailure() ? QString() : noReturn;
     }
     const run::StepView* step = run::currentStep(view);
-    const bool isPastReturn = std::ranges::any_of(view.steps, [](const run::StepView& each) {
-        return each.isPointOfNoReturn && each.attempts > 0;
-    });
     return dotted(
-        {view.nodesDown.empty() ? QString() : RunPage::tr("Planned outage"),
-         isPastReturn ? RunPage::tr("Point of no return reached") : QString(),
+        {view.nodesDown.empty() ? QString() : RunPage::tr("Planned outage"), noReturn,
          timeLeftText(view, now),
          localTimes(Text::sentences(
                         {view.sentence, step != nullptr && !step->node ? step->heldUpBy : Text()})

@@ -130,7 +130,7 @@ preflight:
   manifest-copies:
     title: Each static pod has one manifest
     run: check_manifest_copies
-    cure: Move the copy out of /etc/kubernetes/manifests.
+    cure: On one host at a time, move the copy out of /etc/kubernetes/manifests. This restarts the pod, so wait until the node is ready again.
   configuration:
     title: The kubelet accepts the configuration on disk
     run: for_kubelet with_next_program try_kubelet
@@ -149,7 +149,7 @@ preflight:
   kubelet-settings:
     title: The upgrade keeps the settings of the kubelet
     run: check_kubelet_settings
-    cure: Add them to the ConfigMap kubelet-config, or name a folder with patches in the setting patches.
+    cure: Add them to the ConfigMap kubelet-config, which applies to all nodes, or name a folder with patches in the setting patches.
     before: [upgrade-control-plane, upgrade-worker]
   runtime-socket:
     title: kubeadm finds the container runtime
