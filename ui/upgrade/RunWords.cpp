@@ -145,12 +145,8 @@ QString runStateText(const run::RunView& view, TimePoint now)
     if (view.endedAt) {
         return RunPage::tr("Ended %1").arg(sensibleTimeText(*view.endedAt, now));
     }
-    const auto isPastReturn = [](const run::StepView& each) {
-        return each.isPointOfNoReturn && each.attempts > 0;
-    };
-    const QString noReturn = std::ranges::any_of(view.steps, isPastReturn)
-                                 ? RunPage::tr("Point of no return reached")
-                                 : QString();
+    const QString noReturn =
+        service::hasReachedNoReturn(view) ? RunPage::tr("Point of no return reached") : QString();
     if (view.attention) { // a failed installation may still be rolled back
         return view.attention->isFailure() ? QString() : noReturn;
     }

@@ -244,6 +244,13 @@ bool canRollBack(const RunService& runs, const UpgradeService& upgrades, const r
     return offersRollback(upgrades, view) && rollbackRequest(runs, upgrades, view.id).has_value();
 }
 
+bool hasReachedNoReturn(const run::RunView& view)
+{
+    return std::ranges::any_of(view.steps, [](const run::StepView& step) {
+        return step.isPointOfNoReturn && mayHaveActed(step);
+    });
+}
+
 Text noReturnText(const run::RunView& view)
 {
     const auto step = std::ranges::find_if(view.steps, &run::StepView::isPointOfNoReturn);

@@ -20,6 +20,8 @@ namespace quorate::service {
 [[nodiscard]] bool canRollBack(const RunService& runs, const UpgradeService& upgrades,
                                const run::RunView& view);
 
+[[nodiscard]] bool hasReachedNoReturn(const run::RunView& view);
+
 /// Where a run's point of no return is, and whether it has been reached. Empty if it has none.
 [[nodiscard]] Text noReturnText(const run::RunView& view);
 

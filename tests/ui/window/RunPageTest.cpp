@@ -567,6 +567,10 @@ TEST_F(RunPageTest, CountsNamedPhasesAndShowsThePointOfNoReturn)
         step.attempts = attempts;
         EXPECT_EQ(runStateText(view, fixtures::sceneTime()).contains(u"no return"), attempts > 0);
     }
+    step.attempts = 0; // the operator carries out a manual step
+    step.kind = procedure::StepKind::Manual;
+    step.startedAt = fixtures::sceneTime();
+    EXPECT_TRUE(runStateText(view, fixtures::sceneTime()).contains(u"no return"));
 }
 
 TEST_F(RunPageTest, TheTabsStayInPlaceWhenARunBegins)
