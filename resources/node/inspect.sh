@@ -12,7 +12,7 @@ q_run_check() {
   [ -z "$q_broken" ] || (fail_unknown "$q_broken") || return
   export q_unknowns="${q_folder:+$q_folder/unknown.$1}" q_request_seconds=6 # a poll's requests get 2 s
   set -- sh -ec "$2"
-  ! nice true 2>/dev/null || set -- nice "$@" # all checks start at once, and must not starve the service or its polls
+  [ -z "$q_nice" ] || set -- nice "$@"
   ! command -v timeout >/dev/null || set -- timeout -k 2 "$q_seconds" "$@"
   "$@"
   status_unless_unknown $?
@@ -31,6 +31,7 @@ q_inspect() {
   cd / || return
   [ -f "$package_dir/.staged" ] || package='' package_dir=''
   q_broken=$(need_basic_tools 2>&1)
+  q_nice=$(nice echo works 2>/dev/null) # all checks start at once, and must not starve the service or its polls
   q_folder=$(mktemp -d /run/quorate-checks.XXXXXX 2>/dev/null || mktemp -d /dev/shm/quorate-checks.XXXXXX 2>/dev/null) || { q_checks; return; }
   exec 6<"$q_folder"
   flock 6 2>/dev/null

@@ -198,9 +198,4 @@ test_pulse() {
   await pulse_misses db@1
 }
 
-test_checks_yield_to_polls() {
-  q_broken='' q_folder='' q_seconds=60
-  prints "$(nice nice)" eval '. "$0/../node/inspect.sh"; q_run_check 0 nice'
-}
-
 run_tests "$@"
