@@ -28,7 +28,7 @@ upgrade_under_load() { # hosts
   expect_phase succeeded
   expect_unharmed
   for host in $1; do expect_equal "the version on host-$host" "$(sql "$host" 'select version()' | cut -d - -f 1)" "$version"; done
-  grep -rq --include='*galera.sql' --exclude-dir=lab 'INSERT INTO .writes.' "$folder" || fail "no backup has the writer's rows"
+  grep -rq --include='*galera.sql' 'INSERT INTO .writes.' "$home/backups" || fail "no backup has the writer's rows"
 }
 
 # The manual's own text upgrades two servers, whose arbiter is left alone.
