@@ -7,7 +7,7 @@ namespace quorate::ssh {
 namespace {
 
 /// How long an overdue command may block a held connection before that is replaced after all.
-/// It may be impossible to open another.
+/// The limit is long, because a host in trouble may refuse a new login.
 constexpr Millis kStallMax = std::chrono::minutes(10);
 
 } // namespace

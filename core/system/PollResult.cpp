@@ -16,7 +16,7 @@ namespace quorate::systems {
 namespace {
 
 constexpr qsizetype kSentenceMax = 300;
-/// Overview shows only what matters.
+/// More figures would crowd the Overview page.
 constexpr std::size_t kFiguresMax = 8;
 constexpr double kFigureValueMax = 1e15;
 

@@ -190,8 +190,7 @@ etcd_restore_describe() {
 etcd_restore_beside() { if mountpoint -q "$1"; then echo "$1/quorate.$2"; else echo "$1.$2"; fi; }
 
 # The token is new, which shuts out any member that still has the old data. The revision follows the clock, so that it also rises
-# when the same snapshot is restored twice.
-# It rises faster than etcd can write.
+# when the same snapshot is restored twice. No etcd writes $revisions_per_second times a second, so clients never see it go back.
 etcd_restore_unpack() {
   revisions_per_second=100000 clock_start=1700000000 bump_default=1000000000 spare_bytes=200000000
   etcd_restore_locate

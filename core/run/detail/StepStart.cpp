@@ -28,7 +28,7 @@ using procedure::StepKind;
 
 namespace {
 
-/// How old a poll may be for the next step to use it too. An action always gets its own.
+/// How old a poll may be for the next step to use it too. Actions always poll afresh.
 constexpr Millis kSharedPollAgeMax = Seconds(2);
 
 /// A costly poll is not repeated without need.
