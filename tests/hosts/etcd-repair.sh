@@ -130,6 +130,34 @@ case_diverged() {
   lab verdict
 }
 
+# Starting such a member again cannot help, so that must not be the advice.
+expect_damage_is_found() { # command, run in host-1's member folder
+  note "$1"
+  on 1 "systemctl stop etcd; cd /var/lib/etcd/default; cp -a member /var/tmp; cd member; LC_ALL=C $1"
+  exits 1 on 1 'systemctl start etcd'
+  await "the damage to be found" has_problem data-lost:host-1
+  exits 1 ctl status
+  expect_output 'member reinitialise'
+  expect_no_match "starting the member is advised" etcd-start "$output"
+}
+
+case_damaged_files() {
+  local damage
+  start_lab 3 etcd
+  on 1 'etcdctl put colour ultramarine; etcdctl put later value'
+  connect etcd
+  # shellcheck disable=SC2016 # the host expands it
+  for damage in 'sed -i s/ultramarine/ultraviolet/ wal/*.wal' 'dd if=/bin/sh bs=8 count=1 conv=notrunc of="$(ls wal/*.wal)"'; do
+    expect_damage_is_found "$damage"
+    on 1 'systemctl stop etcd; cd /var/lib/etcd/default; rm -r member; mv /var/tmp/member .; systemctl reset-failed; systemctl start etcd'
+    await_healthy
+  done
+  expect_damage_is_found 'dd if=/dev/zero bs=4096 count=2 conv=notrunc of=snap/db'
+  ctl member reinitialise host-1 --yes
+  expect_members host-1 host-2 host-3
+  on 1 'etcdctl get colour | grep ultramarine'
+}
+
 expect_partition_is_found() {
   local one other
   { read -r one && read -r other; } < <(followers)
