@@ -3,7 +3,7 @@
 # A scheduled run, as its owner and a colleague see it.
 source "$(dirname "$0")/lib.sh"
 
-readonly day_seconds=45 evening_seconds=15 # time for the work that is done before each start
+readonly day_seconds=120 evening_seconds=75 # for the work before each start; beside another lab, the preflight alone takes 30 s
 
 plan_for_later() { plan etcd-restart --earliest-start "$(date -d "$1 seconds" +%FT%T)"; }
 run_is() { run_json | jq -e "$1"; }
