@@ -80,6 +80,12 @@ void typeset(QTextDocument& document, const Theme& theme)
     }
 }
 
+void scrollToTop(QTextBrowser& text, const QTextCursor& place)
+{
+    text.moveCursor(QTextCursor::End); // coming from below puts the place at the top
+    text.setTextCursor(place);
+}
+
 } // namespace
 
 GuideWindow::GuideWindow(const Theme& theme, QWidget* parent)
@@ -211,8 +217,7 @@ bool GuideWindow::followLink(const QUrl& link)
             && (!link.hasFragment()
                 || block.text().toLower().remove(punctuation).replace(u' ', u'-')
                        == link.fragment())) {
-            m_text->moveCursor(QTextCursor::End); // coming from below puts the heading at the top
-            m_text->setTextCursor(QTextCursor(block));
+            scrollToTop(*m_text, QTextCursor(block));
             return true;
         }
     }
@@ -308,8 +313,7 @@ void GuideWindow::mark()
     if (!places.isEmpty()) {
         QTextCursor first = places.front().cursor;
         first.clearSelection();
-        m_text->setTextCursor(first);
-        m_text->ensureCursorVisible();
+        scrollToTop(*m_text, first);
     }
 }
 

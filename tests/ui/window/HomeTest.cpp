@@ -369,6 +369,9 @@ TEST_F(Home, TheGuideIsWholeAndFindsWhatIsAskedFor)
     EXPECT_GT(pages->count(), 0);
     EXPECT_LT(pages->count(), all);
     EXPECT_TRUE(text->toPlainText().contains(QStringLiteral("etcd")));
+    guide->search(QStringLiteral("NOSPACE"));
+    EXPECT_GT(text->verticalScrollBar()->value(), 0);
+    EXPECT_LT(text->cursorRect().top(), text->viewport()->height() / 2);
     guide->search(QStringLiteral("xyzzy"));
     EXPECT_EQ(pages->count(), 0);
 }
