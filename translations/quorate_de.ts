@@ -20516,8 +20516,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Die Clusterversion lässt das alte Programm noch zu</translation>
     </message>
     <message>
-        <source>Two ways remain: etcd&apos;s own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or restoring the snapshot from before the upgrade.</source>
-        <translation>Es bleiben zwei Wege: das Downgrade von etcd selbst (3.6 auf 3.5 oder 3.5 auf 3.4.32 oder neuer) oder die Wiederherstellung des vor dem Upgrade erstellten Snapshots.</translation>
+        <source>Two ways remain: etcd&apos;s own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or reinstalling the old version on every member and then restoring the snapshot from before the upgrade, which loses all later writes.</source>
+        <translation>Es bleiben zwei Wege: das Downgrade von etcd selbst (3.6 auf 3.5 oder 3.5 auf 3.4.32 oder neuer) oder die Installation der alten Version auf allen Mitgliedern mit anschließender Wiederherstellung des vor dem Upgrade erstellten Snapshots. Dabei gehen alle späteren Änderungen verloren.</translation>
     </message>
     <message>
         <source>The member&apos;s data can be replaced</source>
@@ -21464,8 +21464,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Solange die anderen das Quorum haben, verwenden Sie Knoten &gt; Mitglieder oder „quoratectl member reinitialise NODE“. Seine Daten werden beiseitegelegt, und es erhält eine Kopie vom Leader. Stellen Sie einen Snapshot nie auf nur einem Mitglied wieder her.</translation>
     </message>
     <message>
-        <source>Once every member runs the new minor version, etcd raises the cluster version and the old program no longer starts. Two ways remain: etcd&apos;s own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or restoring the snapshot that this run took.</source>
-        <translation>Sobald alle Mitglieder die neue Nebenversion ausführen, erhöht etcd die Clusterversion, und das alte Programm startet nicht mehr. Es bleiben zwei Wege: das Downgrade von etcd (3.6 auf 3.5 oder 3.5 auf 3.4.32 oder neuer) oder die Wiederherstellung des Snapshots aus diesem Lauf.</translation>
+        <source>Once every member runs the new minor version, etcd raises the cluster version and the old program no longer starts. Two ways remain: etcd&apos;s own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or reinstalling the old version on every member and then restoring the snapshot from before the upgrade, which loses all later writes.</source>
+        <translation>Sobald alle Mitglieder die neue Nebenversion ausführen, erhöht etcd die Clusterversion, und das alte Programm startet nicht mehr. Es bleiben zwei Wege: das Downgrade von etcd (3.6 auf 3.5 oder 3.5 auf 3.4.32 oder neuer) oder die Installation der alten Version auf allen Mitgliedern mit anschließender Wiederherstellung des vor dem Upgrade erstellten Snapshots. Dabei gehen alle späteren Änderungen verloren.</translation>
     </message>
     <message>
         <source>All members are stopped. Keys, users, leases and alarms return to their state in the snapshot, which has no v2 data.</source>
@@ -27873,6 +27873,14 @@ Weitere Hilfe
     <message>
         <source>Repeat the step that failed</source>
         <translation>Den fehlgeschlagenen Schritt wiederholen</translation>
+    </message>
+    <message>
+        <source>%1 has a newer backup, %2, which is not in the backup folder. To restore it instead, copy it there.</source>
+        <translation>Auf %1 liegt eine neuere Sicherung, %2, die im Sicherungsordner fehlt. Kopieren Sie sie dorthin, um stattdessen diese wiederherzustellen.</translation>
+    </message>
+    <message>
+        <source>There is a newer backup: %1.</source>
+        <translation>Es gibt eine neuere Sicherung: %1.</translation>
     </message>
 </context>
 <context>

@@ -199,6 +199,7 @@ case_refused_cancelled_and_host_off() {
   expect_output '--off host-1'
   ctl "${restore[@]}" --off host-1
   expect_output 'were not recorded'
+  expect_output 'host-2 has a newer backup'
   expect_restored '2 3' 1
   expect_output '2 of 2 voters ready'
 }

@@ -157,7 +157,7 @@ case_no_return() {
   expect_etcd_version 3.5
   installations=$(events install)
   refused past-no-return run rollback --yes
-  expect_output 'downgrade.*snapshot'
+  expect_output 'downgrade.*reinstalling.*snapshot'
   refused past-no-return plan --procedure etcd-rollback --param "version=${former%% *}"
   expect_equal "installations" "$(events install)" "$installations"
   expect_unharmed

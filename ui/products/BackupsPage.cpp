@@ -261,7 +261,7 @@ void BackupsPage::restore()
     askRecovery(
         m_context, *m_notice,
         {cluster()->status()->identity.id,
-         {.backup = *backup},
+         {.backup = *backup, .allBackups = *m_backups.value()},
          tr("Restore"),
          [this](const RunId& run) { Q_EMIT linkChosen(QLatin1String("run:") + run.value); }});
 }

@@ -110,16 +110,16 @@ void takeBackup(Session& session)
     });
 }
 
-void withChosenBackup(
-    Session& session,
-    const std::function<void(service::ClusterService&, const product::Backup&)>& use)
+void withChosenBackup(Session& session,
+                      const std::function<void(service::ClusterService&, const product::Backup&,
+                                               const Backups&)>& use)
 {
     withBackups(session, [&session, use](service::ClusterService& cluster, const QString& folder,
                                          const Backups& backups) {
         const auto backup =
             service::chooseBackup(backups, session.arguments().positional(0), folder);
         if (backup) {
-            use(cluster, *backup);
+            use(cluster, *backup, backups);
         } else {
             session.endWith(backup.error());
         }
@@ -128,35 +128,35 @@ void withChosenBackup(
 
 void testBackup(Session& session)
 {
-    withChosenBackup(session,
-                     [&session](service::ClusterService& cluster, const product::Backup& backup) {
-                         const auto change = service::testRestore(cluster, backup, session.now());
-                         if (!change) {
-                             session.endWith(change.error());
-                             return;
-                         }
-                         if (!session.arguments().json()) {
-                             printHead(change->steps.front().title);
-                             print(change->consequence);
-                         }
-                         session.whenReady<int>(cluster.carryOut(*change), [&session, backup](int) {
-                             const product::Backup tested = product::withRecord(backup);
-                             if (session.arguments().json()) {
-                                 printJson(backupJson(tested));
-                             } else {
-                                 print(service::testPassedText(tested));
-                             }
-                             session.end(kDone);
-                         });
-                     });
+    withChosenBackup(session, [&session](service::ClusterService& cluster,
+                                         const product::Backup& backup, const Backups&) {
+        const auto change = service::testRestore(cluster, backup, session.now());
+        if (!change) {
+            session.endWith(change.error());
+            return;
+        }
+        if (!session.arguments().json()) {
+            printHead(change->steps.front().title);
+            print(change->consequence);
+        }
+        session.whenReady<int>(cluster.carryOut(*change), [&session, backup](int) {
+            const product::Backup tested = product::withRecord(backup);
+            if (session.arguments().json()) {
+                printJson(backupJson(tested));
+            } else {
+                print(service::testPassedText(tested));
+            }
+            session.end(kDone);
+        });
+    });
 }
 
 void restoreBackup(Session& session)
 {
-    withChosenBackup(session,
-                     [&session](service::ClusterService& cluster, const product::Backup& backup) {
-                         recover(session, cluster, {.backup = backup});
-                     });
+    withChosenBackup(session, [&session](service::ClusterService& cluster,
+                                         const product::Backup& backup, const Backups& all) {
+        recover(session, cluster, {.backup = backup, .allBackups = all});
+    });
 }
 
 void pruneBackups(Session& session)

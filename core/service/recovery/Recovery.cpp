@@ -205,6 +205,33 @@ Async<RunId> uploadAndStart(const Recovery& of, const RecoveryRequest& request, 
                    });
 }
 
+TextList restoreRisks(const product::Backup& backup,
+                      const std::vector<product::Backup>& newestFirst, const ClusterStatus& status,
+                      TimePoint now)
+{
+    TextList risks{Text::tr("This backup is %1 old. Every change since %2 will be lost.")
+                       .arg(toDurationText(now - backup.createdAt), backupTimeText(backup))};
+    if (const auto newest = newestFirst.begin(); newest != newestFirst.end()
+                                                 && newest->id != backup.id
+                                                 && newest->createdAt > backup.createdAt) {
+        risks.append(newest->path.isEmpty()
+                         ? Text::tr("%1 has a newer backup, %2, which is not in the backup folder. "
+                                    "To restore it instead, copy it there.")
+                               .arg(newest->nodeName, newest->id)
+                         : Text::tr("There is a newer backup: %1.").arg(newest->id));
+    }
+    if (backup.origin.name.isEmpty()) {
+        risks.append(Text::tr("Its cluster and version were not recorded, and its age is "
+                              "that of the file. The data may be older."));
+    }
+    if (const auto level = status.assessment.service.state;
+        level == quorum::ServiceLevel::Serving || level == quorum::ServiceLevel::Degraded) {
+        risks.append(Text::tr("The cluster is still serving. If only one member has lost "
+                              "its data, replace that member instead."));
+    }
+    return risks;
+}
+
 } // namespace
 
 Error missingHostsError(const QStringList& hosts)
@@ -250,20 +277,9 @@ Result<RecoveryPreview> Recovery::preview(const RecoveryRequest& request, TimePo
         if (!fits) {
             return fail(fits.error());
         }
-        shown.risks.append(
-            Text::tr("This backup is %1 old. Every change since %2 will be lost.")
-                .arg(toDurationText(now - backup->createdAt), backupTimeText(*backup)));
+        shown.risks = restoreRisks(*backup, request.allBackups, *status, now);
         shown.consequence = Text::sentences(
             {procedure->userImpact, restoreNotice(*procedure, *backup), procedure->undo});
-        if (backup->origin.name.isEmpty()) {
-            shown.risks.append(Text::tr("Its cluster and version were not recorded, and its age is "
-                                        "that of the file. The data may be older."));
-        }
-        if (const auto level = status->assessment.service.state;
-            level == quorum::ServiceLevel::Serving || level == quorum::ServiceLevel::Degraded) {
-            shown.risks.append(Text::tr("The cluster is still serving. If only one member has lost "
-                                        "its data, replace that member instead."));
-        }
     }
     if (takesParameter(*procedure, kHostsOff)) {
         const auto missing = unaccountedHosts(*status->snapshot, request.hostsOff);

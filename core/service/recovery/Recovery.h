@@ -9,7 +9,8 @@ namespace quorate::service {
 struct RecoveryRequest {
     ProcedureId procedure{}; ///< empty: the one that restores `backup`
     std::optional<product::Backup> backup{};
-    QStringList hostsOff{}; ///< as the operator has named them
+    std::vector<product::Backup> allBackups{}; ///< newest first; to warn of a newer one
+    QStringList hostsOff{};                    ///< as the operator has named them
     std::map<QString, QString> parameters{};
     QString typedName{};
     StartRequest start{}; ///< without the plan

@@ -170,7 +170,9 @@ preflight:
       [ -n "$target_version" ] || not_applicable
       now=$(etcd_http /version -f 2>/dev/null | json_flatten | value_of etcdcluster | grep -o '^[0-9]*\.[0-9]*') || etcd_unanswered "etcd did not report the cluster version."
       printf '%s\n' "$now" "$target_version" | sort -CV || die "The cluster version has risen to $now, so etcd $target_version would not start."
-    cure: "Two ways remain: etcd's own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or restoring the snapshot from before the upgrade."
+    cure: >-
+      Two ways remain: etcd's own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or reinstalling the old version on every
+      member and then restoring the snapshot from before the upgrade, which loses all later writes.
     before: [roll-back]
   restorable:
     title: The member's data can be replaced
@@ -361,7 +363,8 @@ procedures:
       at: last
       text: >-
         Once every member runs the new minor version, etcd raises the cluster version and the old program no longer starts. Two ways
-        remain: etcd's own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or restoring the snapshot that this run took.
+        remain: etcd's own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or reinstalling the old version on every member
+        and then restoring the snapshot from before the upgrade, which loses all later writes.
     use: {finish: cluster-version-raised}
   repository-upgrade: ~
   upgrade-apt: {like: repository-upgrade}
