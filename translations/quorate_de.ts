@@ -21468,7 +21468,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Sobald alle Mitglieder die neue Nebenversion ausführen, erhöht etcd die Clusterversion, und das alte Programm startet nicht mehr. Es bleiben zwei Wege: das Downgrade von etcd (3.6 auf 3.5 oder 3.5 auf 3.4.32 oder neuer) oder die Installation der alten Version auf allen Mitgliedern mit anschließender Wiederherstellung des vor dem Upgrade erstellten Snapshots. Dabei gehen alle späteren Änderungen verloren.</translation>
     </message>
     <message>
-        <source>All members are stopped. Keys, users, leases and alarms return to their state in the snapshot, which has no v2 data.</source>
+        <source>All members will be stopped. Keys, users, leases and alarms return to their state in the snapshot, which has no v2 data.</source>
         <translation>Alle Mitglieder werden gestoppt. Schlüssel, Benutzer, Leases und Alarme erhalten den Stand des Snapshots, der keine v2-Daten enthält.</translation>
     </message>
     <message>
@@ -27875,8 +27875,8 @@ Weitere Hilfe
         <translation>Den fehlgeschlagenen Schritt wiederholen</translation>
     </message>
     <message>
-        <source>%1 has a newer backup, %2, which is not in the backup folder. To restore it instead, copy it there.</source>
-        <translation>Auf %1 liegt eine neuere Sicherung, %2, die im Sicherungsordner fehlt. Kopieren Sie sie dorthin, um stattdessen diese wiederherzustellen.</translation>
+        <source>%1 has a newer backup, %2, which is not in the backup folder. To restore it instead, copy the download and its .json file there.</source>
+        <translation>Auf %1 liegt eine neuere Sicherung, %2, die im Sicherungsordner fehlt. Kopieren Sie den Download mit seiner .json-Datei dorthin, um stattdessen diese wiederherzustellen.</translation>
     </message>
     <message>
         <source>There is a newer backup: %1.</source>

@@ -71,7 +71,7 @@ service_error() (
     /^[ \t]|^$/ || usage { next }
     { line = tolower($0) }
     line ~ /^usage/ && last != "" { error = last; usage = 1; next }
-    { last = $0; rank = line ~ /fatal|panic|emerg|\[alert/ ? 3 : $0 ~ /ERROR|Error:|"level":"error"/ ? 2 : line ~ /error|fail|invalid|unknown|denied|cannot/ }
+    { last = $0; rank = line ~ /fatal|panic|emerg|\[alert/ ? 3 : $0 ~ /ERROR|Error:|"level":"error"/ ? 2 : line ~ /error|fail|invalid|unknown|denied|cannot|mismatch|exceeded/ }
     line ~ /address already in use|no space left/ { rank = 4 }
     rank > best || rank == 1 && best == 1 { best = rank; error = $0 }
     END {

@@ -138,6 +138,7 @@ expect_damage_is_found() { # command, run in host-1's member folder
   await "the damage to be found" has_problem data-lost:host-1
   exits 1 ctl status
   expect_output 'member reinitialise'
+  expect_output 'It reported: (wal|panic)'
   expect_no_match "starting the member is advised" etcd-start "$output"
 }
 
@@ -145,6 +146,7 @@ case_damaged_files() {
   local damage
   start_lab 3 etcd
   on 1 'etcdctl put colour ultramarine; etcdctl put later value'
+  on 1 'mkdir /var/lib/etcd/default/member.before-restore' # etcd warns about it, but it is not the cause
   connect etcd
   # shellcheck disable=SC2016 # the host expands it
   for damage in 'sed -i s/ultramarine/ultraviolet/ wal/*.wal' 'dd if=/bin/sh bs=8 count=1 conv=notrunc of="$(ls wal/*.wal)"'; do

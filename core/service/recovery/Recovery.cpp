@@ -214,11 +214,12 @@ TextList restoreRisks(const product::Backup& backup,
     if (const auto newest = newestFirst.begin(); newest != newestFirst.end()
                                                  && newest->id != backup.id
                                                  && newest->createdAt > backup.createdAt) {
-        risks.append(newest->path.isEmpty()
-                         ? Text::tr("%1 has a newer backup, %2, which is not in the backup folder. "
-                                    "To restore it instead, copy it there.")
-                               .arg(newest->nodeName, newest->id)
-                         : Text::tr("There is a newer backup: %1.").arg(newest->id));
+        risks.append(
+            newest->path.isEmpty()
+                ? Text::tr("%1 has a newer backup, %2, which is not in the backup folder. "
+                           "To restore it instead, copy the download and its .json file there.")
+                      .arg(newest->nodeName, newest->id)
+                : Text::tr("There is a newer backup: %1.").arg(newest->id));
     }
     if (backup.origin.name.isEmpty()) {
         risks.append(Text::tr("Its cluster and version were not recorded, and its age is "

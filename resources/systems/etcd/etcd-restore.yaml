@@ -7,7 +7,7 @@ purpose: restore
 source: {document: etcd documentation, section: Disaster recovery}
 users:
   cut-off: true
-  impact: All members are stopped. Keys, users, leases and alarms return to their state in the snapshot, which has no v2 data.
+  impact: All members will be stopped. Keys, users, leases and alarms return to their state in the snapshot, which has no v2 data.
 # `to` is the version of the snapshot. The installed one is never older.
 versions:
   - {from: ">=0.0.0 <4.0.0", to: ">=3.4.27 <3.5.0", notice: "Revisions keep rising, unless the restore tool is older than etcd."}

@@ -49,7 +49,7 @@ metrics() {
 
 # Prints "lost", or "unknown" and the path of the database. Started without its log, a member finds that the leader remembers more.
 examine_stopped() (
-  damaged='Was the raft log corrupted|wal(pb)?: (crc mismatch|max entry size)|cannot be repaired|open database.*invalid database'
+  damaged='Was the raft log corrupted|wal(pb)?: (crc mismatch|max entry size)|open database.*invalid database'
   etcd_read_disk
   [ -z "$unsure" ] || exit 0
   if ! etcd_has_data || journalctl -q -o cat -n 40 -u "$unit" | grep -qE "$damaged"; then
