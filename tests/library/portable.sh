@@ -160,7 +160,7 @@ test_checks_yield_to_polls() {
   q_seconds=60 package_dir=''
   inspect='set +e; . "$0/../node/inspect.sh"; q_checks() { q_run_check 0 "$check"; }; q_inspect'
   stand_in mktemp 'exit 1' # the checks then run in the foreground
-  check=nice
+  check='nice'
   prints "$(nice nice)" eval "$inspect"
   stand_in nice 'exit 1'
   check='echo ran'
