@@ -3,6 +3,7 @@
 
 #include "app/quoratectl/Arguments.h"
 #include "app/quoratectl/Help.h"
+#include "app/quoratectl/commands/PackageOptions.h"
 #include "app/quoratectl/commands/RunCommands.h"
 #include "core/base/PlainFile.h"
 #include "tests/support/Environment.h"
@@ -181,6 +182,13 @@ TEST(CommandLine, NoFileIsWrittenTwiceOrOverWhatIsRead)
         refusalOf(QStringList{text("--table"), text("first"), text("--list"), board.last()} + board)
             .contains(text("would overwrite the input file")))
         << "the last value counts";
+}
+
+TEST(CommandLine, ANodeIsNotReadAsAVersion)
+{
+    EXPECT_EQ(planRequestOf(accepted("switchover --to db-2")).value().to, QString());
+    EXPECT_EQ(planRequestOf(accepted("upgrade --to 3.5")).value().to, text("3.5"));
+    EXPECT_EQ(planRequestOf(accepted("plan --to 3.5")).value().to, text("3.5"));
 }
 
 TEST(CommandLine, ADashIsStandardOutput)

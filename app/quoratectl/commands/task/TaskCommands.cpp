@@ -273,7 +273,6 @@ void performTask(Session& session, service::ClusterService& cluster, const syste
     if (!task.procedure.isEmpty()) {
         withPlanRequest(session, [&session, &cluster, task, given](service::PlanRequest request) {
             request.parameters = given.front();
-            request.to.clear(); // here, --to names a node and not a version
             session.whenReady<service::StatusPtr>(
                 cluster.refresh(), [&session, task, request](const service::StatusPtr& status) {
                     const auto complete = service::requestFor(task, request, *status);

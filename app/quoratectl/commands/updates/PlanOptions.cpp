@@ -57,6 +57,15 @@ Result<std::optional<TimePoint>> windowEndOf(const Arguments& arguments, const c
     return TimePoint(Millis(at.toMSecsSinceEpoch()));
 }
 
+/// For some commands, --to names a node instead.
+bool hasVersionOption(const Arguments& arguments)
+{
+    return arguments.has("--to")
+           && std::ranges::any_of(arguments.spec()->options, [](const OptionSpec& option) {
+                  return qstrcmp(option.name, "--to") == 0 && qstrcmp(option.value, "VERSION") == 0;
+              });
+}
+
 Result<void> checkTargetOptions(const Arguments& arguments)
 {
     static const QRegularExpression pattern(QStringLiteral(R"(\A[\w*?[][\w.+*?[\]!-]*\z)"));
@@ -66,7 +75,7 @@ Result<void> checkTargetOptions(const Arguments& arguments)
                 Text::tr("--exclude needs one package name or pattern, not \"%1\"").arg(given)));
         }
     }
-    if (arguments.has("--to")
+    if (hasVersionOption(arguments)
         && (arguments.value("--to").trimmed().isEmpty() || arguments.has("--package"))) {
         return fail(usage(
             Text::tr("--to needs a version or \"latest\", and cannot be combined with --package")));
@@ -103,7 +112,7 @@ Result<service::PlanRequest> planRequestOf(const Arguments& arguments)
     request.nodes = nodesOf(arguments);
     request.window = {*start, *end};
     request.pausesAtNoReturn = arguments.has("--pause-at-no-return");
-    request.to = arguments.value("--to").trimmed();
+    request.to = hasVersionOption(arguments) ? arguments.value("--to").trimmed() : QString();
     request.component = arguments.value("--component");
     request.securityOnly = arguments.has("--security-only");
     request.excluded = arguments.values("--exclude");
