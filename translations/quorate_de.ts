@@ -19708,8 +19708,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Weitere Möglichkeiten finden Sie im Clusterstatus</translation>
     </message>
     <message>
-        <source>This backup is %1 old. Every change since %2 will be lost.</source>
-        <translation>Diese Sicherung ist %1 alt. Alle Änderungen seit %2 gehen verloren.</translation>
+        <source>The backup %1 is %2 old. Every change since %3 will be lost.</source>
+        <translation>Die Sicherung %1 ist %2 alt. Alle Änderungen seit %3 gehen verloren.</translation>
     </message>
     <message>
         <source>Its cluster and version were not recorded, and its age is that of the file. The data may be older.</source>

@@ -165,10 +165,14 @@ case_refused_cancelled_and_host_off() {
   refused backup-refused backup test copy.db
   expect_output 'SHA-256 at its end'
   expect_equal "the test's record" "$(jq .testPassed copy.db.json)" false
-  head -c -32 "$file" | LC_ALL=C sed 's/10\.78\.0\./10.79.0./g' >body
-  { cat body && openssl dgst -sha256 -binary body; } >foreign.db
-  refused backup-refused backup restore foreign.db --yes --confirm kv
-  expect_output 'another cluster'
+  refuses_edit() { # sed script, pattern of the cause
+    head -c -32 "$file" | LC_ALL=C sed "$1" >body
+    { cat body && openssl dgst -sha256 -binary body; } >edited.db
+    refused backup-refused backup restore edited.db --yes --confirm kv
+    expect_output "$2"
+  }
+  refuses_edit 's/10\.78\.0\./10.79.0./g' 'another cluster'
+  refuses_edit 's/clusterVersion3\.4/clusterVersion3.5/g' 'from etcd 3.5.0, which is newer'
   refused host-running "${restore[@]}" --off host-3
   expect_cancel_puts_data_back
 
@@ -180,6 +184,9 @@ case_refused_cancelled_and_host_off() {
   refused gate-refused backup create host-1 --yes
   ctl backup create --yes
   expect_equal "the source" "$(latest node)" host-2
+  exits 2 ctl backup restore "$file"
+  expect_output "The backup .*$(ctl_json backup list | jq -r '.backups[1].id') is .* old"
+  expect_output "There is a newer backup: $(latest id)"
 
   stop_all
   refuses_record backup-refused '.version = "3.5.16"'

@@ -209,7 +209,8 @@ TextList restoreRisks(const product::Backup& backup,
                       const std::vector<product::Backup>& newestFirst, const ClusterStatus& status,
                       TimePoint now)
 {
-    TextList risks{Text::tr("This backup is %1 old. Every change since %2 will be lost.")
+    TextList risks{Text::tr("The backup %1 is %2 old. Every change since %3 will be lost.")
+                       .arg(backup.id)
                        .arg(toDurationText(now - backup.createdAt), backupTimeText(backup))};
     if (const auto newest = newestFirst.begin(); newest != newestFirst.end()
                                                  && newest->id != backup.id
