@@ -12,14 +12,14 @@ prepare_subjects() { # system host [options of connect…]
   local definition
   definition=$(copy_definition "$1")/system.yaml
   sed -i 's|^preflight:$|&\n  variables: {title: Variables, run: "export -p >/var/tmp/variables", before: [any]}|' "$definition"
-  subject_host=$2
-  lab install "$2" strace
   connect "$1" --accept-system "${@:3}"
   ctl preflight >/dev/null || (($? == 1))
-  copy_subjects "$1"
+  copy_subjects "$1" "$2"
 }
 
-copy_subjects() { # system
+copy_subjects() { # system host
+  subject_host=$2
+  lab install "$2" strace
   tar -C "$source_dir" -cf - --transform 's|^resources/||;s|^core/system/||;s|^tests/hosts/||' resources/{node,standard,systems} \
     core/system/HostChecks.cpp tests/hosts/unknown.{py,txt} | lab run "$subject_host" sh -c 'mkdir -p /opt/unknown; tar -C /opt/unknown -xf -'
   on "$subject_host" "{ grep -v '^export q_unknowns=' /var/tmp/variables; echo 'service_units=$(service_of "$1") package_kinds=deb'; } >/opt/unknown/variables"
@@ -57,9 +57,7 @@ case_patroni() {
   start_lab 3 patroni
   prepare_subjects patroni "$(followers | head -n 1)"
   part try_patroni
-  subject_host=$(lab leader)
-  lab install "$subject_host" strace
-  copy_subjects patroni
+  copy_subjects patroni "$(lab leader)"
   part try_subjects patroni --only '*/successor'
 }
 
@@ -72,10 +70,12 @@ try_keepalived() {
 }
 case_keepalived() {
   start_lab 2 keepalived
-  prepare_subjects keepalived 2
-  on 2 'nft -f /etc/nftables.conf; systemctl -q enable nftables'
+  prepare_subjects keepalived "$(lab leader)"
+  on "$subject_host" 'nft -f /etc/nftables.conf; systemctl -q enable nftables'
   with_library 'source_version=1 target_version=2; package_secure'
-  try_keepalived
+  part try_keepalived
+  copy_subjects keepalived "$(followers)"
+  part try_subjects keepalived --only '*/candidate'
 }
 
 case_kubeadm() {

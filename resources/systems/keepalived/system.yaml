@@ -231,6 +231,7 @@ actions:
   same-version-on-disk:
     title: Check that a restart will not change the version
     check: |
+      case $installed_by:$packages in deb:?*) observe dpkg-query --show -- "${packages%% *}" >/dev/null ;; esac # it tells the revision
       running=$(proxy_version "/proc/$(service_pid)/exe") installed=$(proxy_version "$program")
       [ -n "$installed" ] || die "$program does not report its version. Check the setting program."
       [ "$running" = "$installed" ] || die "A restart would change $unit from $running to $installed. Use keepalived-upgrade."
