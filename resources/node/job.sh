@@ -50,9 +50,9 @@ perform() {
 }
 
 # dd passes on what it reads at once, so the output can be shown live. When the disk is full, the rest is discarded, and the
-# action goes on. Without notrunc, the dd of uutils empties the file when nothing more comes.
+# action goes on. The dd of uutils must write to a pipe: it empties a file when nothing more comes, or with notrunc holds the last read back.
 record() {
-  while before=$(wc -c <output) && dd bs=65536 count=64 conv=notrunc >>output; do
+  while before=$(wc -c <output) && dd bs=65536 count=64 | cat >>output; do
     size=$(wc -c <output)
     [ "$size" -gt "$before" ] || return
     if [ "$size" -ge 4194304 ]; then
@@ -66,6 +66,7 @@ record() {
 {
   q_result=1
   perform </dev/null 2>&1
+  exec >/dev/null # the end of the output must not wait for a slow disk
   mv "$q_job/result" "$q_job/result.$q_result"
-  flush
+  flush &
 } | record 2>/dev/null

@@ -256,6 +256,13 @@ q_start() { # ID JOB.SH VARIABLES RUN CHECK ENVIRONMENT
   done
 }
 
+# FILE. A job with a result still has to record its last output. The wait is limited, as a daemon may hold the pipe for good.
+q_is_recent() {
+  q_output_seconds=10
+  q_at=$(stat -c %Z "$1" 2>/dev/null || stat -f %c "$1") && q_age=$(($(date +%s) - q_at)) &&
+    [ "${q_age#-}" -lt "$q_output_seconds" ]
+} 2>/dev/null
+
 # ID BYTES. Prints "none", or "same-boot|rebooted alive|gone RESULT [full]" and the end of the output.
 q_status() {
   q_job=$QUORATE_DIR/jobs/$1
@@ -264,9 +271,7 @@ q_status() {
   if q_is_alive "$q_job"; then q_state=alive; else q_state=gone; fi
   if [ "${q_claim%:*}" = "$q_boot" ]; then q_since=same-boot; else q_since=rebooted; fi
   q_read_result "$q_job"
-  for _ in 1 2 3 4 5; do # for the last of the output; a daemon that the job started may hold the pipe for good
-    if [ "$q_result" != - ] && q_is_alive "$q_job"; then q_nap; fi
-  done
+  if [ "$q_result" != - ] && [ "$q_state" = alive ] && q_is_recent "$q_job/result.$q_result"; then q_result=-; fi
   if [ "$q_result" != - ] && q_is_full; then
     echo "$q_since $q_state $q_result full"
     echo "The disk of $QUORATE_DIR is full, so this output may be incomplete."
