@@ -13,7 +13,7 @@ q_run_check() {
   export q_unknowns="${q_folder:+$q_folder/unknown.$1}" q_request_seconds=6 # a poll's requests get 2 s
   set -- sh -ec "$2"
   [ -z "$q_nice" ] || set -- nice "$@"
-  ! command -v timeout >/dev/null || set -- timeout -k 2 "$q_seconds" "$@"
+  ! command -v timeout >/dev/null || set -- with_timeout "$q_seconds" 2 "$@"
   "$@"
   status_unless_unknown $?
 }

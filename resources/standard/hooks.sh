@@ -46,11 +46,11 @@ hook_run() (
     cleanup_task "$due" "The after-node hooks have not run. Run them when the node is healthy, then delete $due" ;;
   esac
   [ -n "$q_hook" ] || exit 0
-  env -i PATH="$PATH" HOME="$HOME" LANG=C.UTF-8 QUORATE_NODE="$node" QUORATE_CLUSTER="$q_hook_cluster" \
-    QUORATE_ACTION="$q_hook_action" timeout -k "$grace_seconds" "$hook_seconds" "$file" || status=$?
+  with_timeout "$hook_seconds" "$grace_seconds" env -i PATH="$PATH" HOME="$HOME" LANG=C.UTF-8 QUORATE_NODE="$node" \
+    QUORATE_CLUSTER="$q_hook_cluster" QUORATE_ACTION="$q_hook_action" "$file" || status=$?
   case $status in
     0) [ "$q_hook" != "$q_hook_last" ] || rm -f "$due" ;;
-    124 | 137) die "$file did not finish within $hook_seconds s." ;;
+    124) die "$file did not finish within $hook_seconds s." ;;
     *) exit "$status" ;;
   esac
 )

@@ -28,6 +28,17 @@ observe() (
   printf '%s\n' "$reply"
 )
 
+# SECONDS GRACE COMMAND… Ends with 124 if the time ran out. timeout itself then also ends with 137, or with 125 in uutils.
+with_timeout() (
+  q_limit=$1 q_grace=$2 q_from=0 q_until=0 q_status=0
+  shift 2
+  [ ! -r /proc/uptime ] || read -r q_from _ </proc/uptime
+  timeout -k "$q_grace" "$q_limit" "$@" || q_status=$?
+  [ ! -r /proc/uptime ] || read -r q_until _ </proc/uptime
+  case $q_status in 125 | 137) [ $((${q_until%.*} - ${q_from%.*})) -lt "$q_limit" ] || exit 124 ;; esac
+  exit "$q_status"
+)
+
 # Every script reads the host through these programs, in too many places to watch each call.
 need_basic_tools() (
   [ -d /run/systemd/system ] || exit 0

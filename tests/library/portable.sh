@@ -12,16 +12,52 @@ stand_in() { # name script. $real is the program that it hides.
   PATH=$work/bin:$PATH
 }
 
-# The dd of uutils ends by cutting a regular file at the position that it has reached.
-test_job_output() {
-  stand_in dd 'before=$(stat -Lc %s /proc/$$/fd/1) && "$real" "$@" || exit
-    case $* in *notrunc*) ;; *) [ "$(stat -Lc %s /proc/$$/fd/1)" != "$before" ] || truncate -s 0 /proc/$$/fd/1 ;; esac'
+in_job_session() { library=$library work=$work ${TEST_SHELL:-sh} -c '. "$library/../node/session.sh"; QUORATE_DIR=$work; eval "$0"' "$1"; }
+job_has_ended() { said=$(in_job_session 'q_status 1 100') && printf '%s\n' "$said" | grep -q '^same-boot [a-z]* 0$'; }
+
+# SCRIPT. The first report of the job's end must have its last line, from which a step takes its value.
+job_reports_position() {
   mkdir -p jobs/1
   echo 'q_staged= q_check_seconds=10' >jobs/1/variables.sh
-  echo 'echo position=15' >jobs/1/run.sh
+  echo "$1" >jobs/1/run.sh
   touch jobs/1/check.sh jobs/1/output jobs/1/result
-  ${TEST_SHELL:-sh} "$library/../node/job.sh" "$work/jobs/1" boot 0 || true
-  equal "$(cat jobs/1/output jobs/1/result.0)" position=15
+  in_job_session '${TEST_SHELL:-sh} "$library/../node/job.sh" "$work/jobs/1" "$q_boot" 0 &'
+  await job_has_ended
+  [ ! -e daemon ] || children=$(cat daemon)
+  equal "$(printf '%s\n' "$said" | sed 1d)" position=15
+}
+
+# It ends by cutting a regular file at the position that it has reached. With conv=notrunc, it holds the last read back instead.
+stand_in_for_dd_of_uutils() {
+  stand_in dd 'case $* in *conv=*) exec "$real" obs=65536 ;; esac
+    [ -f /proc/$$/fd/1 ] || exec "$real" "$@"
+    before=$(stat -Lc %s /proc/$$/fd/1) && "$real" "$@" || exit
+    [ "$(stat -Lc %s /proc/$$/fd/1)" != "$before" ] || truncate -s 0 /proc/$$/fd/1'
+}
+
+test_job_output() {
+  stand_in_for_dd_of_uutils
+  job_reports_position 'echo position=15'
+}
+
+test_job_leaves_daemon() {
+  stand_in_for_dd_of_uutils
+  job_reports_position 'sleep 100 & echo $! >"$work/daemon"; echo position=15'
+}
+
+test_job_output_is_late() {
+  stand_in dd 'sleep 1; exec "$real" "$@"'
+  job_reports_position 'echo position=15'
+}
+
+# With -k, the timeout of uutils ends with 125, which otherwise means an error of its own or of Docker.
+test_timeout_status() {
+  q_seconds=1 q_broken='' q_folder='' q_nice=''
+  status_of='set +e; . "$0/../node/inspect.sh"; q_run_check 0 "$check" 2>/dev/null; echo $?'
+  stand_in timeout '"$real" "$@"; exit $(($? == 124 ? 125 : $?))'
+  for check in 'sleep 60' 'trap "" TERM; sleep 60'; do prints 124 eval "$status_of"; done
+  q_seconds=60 check='exit 125'
+  prints 125 eval "$status_of"
 }
 
 test_session_environment() {

@@ -21,7 +21,7 @@ unit_facts() (
 
 run_health() (
   health_seconds=7
-  cd / && exec timeout -k 1 "$health_seconds" sh -c "$health"
+  cd / && with_timeout "$health_seconds" 1 sh -c "$health"
 )
 
 installed_version() {

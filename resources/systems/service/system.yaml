@@ -34,7 +34,7 @@ poll:
     | {ready: .health.ok, version: (.version.text | scan("\\S+") // null)}
       + (if .health.ok then {}
          elif .health.status | IN(126, 127) then {unknown: "The health command cannot run (\($said)). Correct the setting health."}
-         elif .health.status | IN(124, 137) then {reason: "The health command timed out."}
+         elif .health.status == 124 then {reason: "The health command timed out."}
          else {reason: "The health command failed: \($said)"} end)
 
 rules:
