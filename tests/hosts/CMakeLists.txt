@@ -23,6 +23,8 @@ function(quorate_host_tests script)
     endif()
     if(name MATCHES kubeadm) # it needs both slots, and kubeadm takes three minutes for each control plane
       set_tests_properties(${name} PROPERTIES TIMEOUT 2400 RESOURCE_GROUPS labs:2)
+    elseif(name MATCHES "shared_patch_os|restore_interrupted") # beside another lab, their host checks run out of time
+      set_tests_properties(${name} PROPERTIES RESOURCE_GROUPS labs:2)
     endif()
     file(APPEND ${quorate_test_list} "${name} integration quoratectl\n")
   endforeach()

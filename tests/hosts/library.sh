@@ -7,6 +7,8 @@ source "$(dirname "$0")/lib.sh"
 start_host() { # packages…
   start_lab 1
   (($# == 0)) || lab install 1 "$@"
+  # The tests copy these programs under other names, which those of uutils do not allow.
+  [[ $profile != newest ]] || on 1 "$(printf 'rm /usr/bin/%s; dpkg-divert --quiet --local --rename --remove /usr/bin/%s\n' sleep{,} echo{,} false{,} id{,})"
   lab put 1 /opt/library "$source_dir"/resources/standard/*.sh
   lab put 1 /opt/node "$source_dir"/resources/node/*.sh
   for name in keepalived patroni; do lab put 1 "/opt/systems/$name" "$source_dir/resources/systems/$name"/{functions.sh,system.yaml}; done

@@ -161,7 +161,7 @@ test_tarball() {
 
 test_bad_tarball() {
   make_release
-  truncate -s -200 db.tgz
+  truncate --size=-200 db.tgz
   refuses damaged package_install
   printf '\026' | dd of='db 2/db' bs=1 seek=18 conv=notrunc 2>/dev/null
   tar -czf db.tgz 'db 2'
