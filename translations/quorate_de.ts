@@ -27882,6 +27882,10 @@ Weitere Hilfe
         <source>There is a newer backup: %1.</source>
         <translation>Es gibt eine neuere Sicherung: %1.</translation>
     </message>
+    <message>
+        <source>The host&apos;s disk is full, so this output may be incomplete</source>
+        <translation>Der Datenträger des Hosts ist voll, daher kann diese Ausgabe unvollständig sein</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>

@@ -23,9 +23,9 @@ LAUNCHERS = {"sh", "dash", "env", "xargs", "timeout", "setpriv", "unshare"}
 FILTERS = {"awk", "cat", "cut", "grep", "head", "sed", "tail", "tr", "wc"}
 # These run the script, prepare a trial or wait. They tell nothing about the host.
 HELPERS = {"sh", "dash", "chmod", "chown", "cksum", "mkdir", "mktemp", "mount", "mv", "rm", "sleep", "sync", "true", "test"}
-# The loader's and the C library's files, the test's own, the timeout's clock, and those that exist for as long as their process does.
+# The loader's and the C library's files, the test's own, and those that exist for as long as their process does.
 OTHER_FILES = re.compile(r"/(usr/)?lib(64)?/(?!systemd/)|/etc/(ld\.so|selinux/|locale)|/(sys|dev|opt/unknown|usr/share)/"
-                         r"|/proc/([0-9]+/|self/|filesystems|mounts|uptime)|/var/tmp/quorate-")
+                         r"|/proc/([0-9]+/|self/|filesystems|mounts)|/var/tmp/quorate-")
 # Those of need_basic_tools.
 BASIC_TOOLS = FILTERS | {"basename", "date", "dirname", "env", "find", "findmnt", "getent", "id", "ls", "mountpoint", "paste", "readlink",
                          "realpath", "sort", "stat", "systemctl", "timeout", "uname", "uniq", "xargs"}
@@ -96,6 +96,8 @@ class Subject:
                 programs.setdefault(pid, []).append(os.path.basename(path))
                 if set(line) <= LAUNCHERS and not path.startswith("/proc/") and os.path.exists(path):
                     found[path] = True
+            elif opened == "/proc/uptime" and "timeout" not in line:
+                continue  # the clock of with_timeout, outside the check
             elif (call == "openat" and "O_RDONLY" in words and set(line) <= LAUNCHERS | FILTERS
                   and (programs.get(pid) or ["sh"])[-1] in FILTERS | {"sh"} and is_data(opened)):
                 found.setdefault(opened, False)

@@ -66,6 +66,15 @@ TEST(JobStatus, AFailedPackageScriptIsQuoted)
                 testing::HasSubstr("Unknown modifier 'u!' … a"));
 }
 
+TEST(JobStatus, TheResultNamesAFullDisk)
+{
+    const auto result = [](const char* report) {
+        return jobStatusFrom(report, {}).value().message.english().toStdString();
+    };
+    EXPECT_THAT(result("same-boot gone 0 full\n"), testing::HasSubstr("disk is full"));
+    EXPECT_EQ(result("same-boot gone 0\n"), "");
+}
+
 TEST(JobStatus, OnlyANewBootIdProvesAReboot)
 {
     const act::Command reboot{.restarts = act::Command::Restarts::Host};

@@ -133,10 +133,13 @@ Result<OperationStatus> jobStatusFrom(const QByteArray& report, const act::Comma
                                              .output = output};
     }
     if (result == QLatin1String("0")) {
+        const bool isFull = head.hasCaptured(4);
+        const Text warning = Text::tr("The host's disk is full, so this output may be incomplete");
         return OperationStatus{.state = State::Succeeded,
                                .progress = 1,
+                               .message = isFull ? warning : Text(),
                                .output = output,
-                               .isOutputIncomplete = head.hasCaptured(4)};
+                               .isOutputIncomplete = isFull};
     }
     if (hasNoResult && head.captured(2) == QLatin1String("alive")) {
         return OperationStatus{.output = output};
