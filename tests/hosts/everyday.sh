@@ -55,6 +55,9 @@ case_keepalived() {
   refused checks-failed switchover --yes
   expect_output 'takes the address back'
   expect_equal "the owner" "$(lab leader)" "$first"
+  trace reboot systemctl reboot
+  ctl node reboot "host-$first" --yes # preemption is no obstacle to that
+  expect_equal "reboots" "$(events reboot)" "$first"
 }
 
 # The first handover has no effect, as if the leadership had returned before the restart.

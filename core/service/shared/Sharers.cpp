@@ -164,15 +164,18 @@ std::vector<HostDuty> dutiesOf(ClusterService& cluster, const NodeId& node)
     }
     const systems::Definition& definition = *able.definition;
     const act::Command* handOver = systems::actionInSlot(definition, "hand-over");
+    const act::Command* drain = systems::actionInSlot(definition, "drain");
+    // Then any other handover is meant for a switchover, after which the node stays in service.
+    const bool drainHandsOver = drain != nullptr && drain->handsOver;
     for (const auto& [name, action] : definition.actions) {
-        if (handOver == nullptr && action.handsOver && !action.takesNodeAway) {
+        if (handOver == nullptr && !drainHandsOver && action.handsOver && !action.takesNodeAway) {
             handOver = &action;
         }
     }
     std::vector<HostDuty> duties;
     for (const auto& [slot, action] :
          {std::pair{HostDuty::Slot::HandOver, handOver},
-          {HostDuty::Slot::Drain, systems::actionInSlot(definition, "drain")},
+          {HostDuty::Slot::Drain, drain},
           {HostDuty::Slot::Rejoin, systems::actionInSlot(definition, "rejoin")},
           {HostDuty::Slot::Resume, systems::actionInSlot(definition, "resume")}}) {
         if (action == nullptr) {
