@@ -54,7 +54,7 @@ perform() {
 record() {
   while before=$(wc -c <output) && dd bs=65536 count=64 | cat >>output; do
     size=$(wc -c <output)
-    [ "$size" -gt "$before" ] || return
+    [ "$size" -gt "$before" ] || break
     if [ "$size" -ge 4194304 ]; then
       ln output output.first
       mv output output.previous && touch output

@@ -46,8 +46,9 @@ hook_run() (
     cleanup_task "$due" "The after-node hooks have not run. Run them when the node is healthy, then delete $due" ;;
   esac
   [ -n "$q_hook" ] || exit 0
+  # shellcheck disable=SC2016 # env itself would take a name with an equals sign for a variable
   with_timeout "$hook_seconds" "$grace_seconds" env -i PATH="$PATH" HOME="$HOME" LANG=C.UTF-8 QUORATE_NODE="$node" \
-    QUORATE_CLUSTER="$q_hook_cluster" QUORATE_ACTION="$q_hook_action" "$file" || status=$?
+    QUORATE_CLUSTER="$q_hook_cluster" QUORATE_ACTION="$q_hook_action" sh -c 'exec "$0"' "$file" || status=$?
   case $status in
     0) [ "$q_hook" != "$q_hook_last" ] || rm -f "$due" ;;
     124) die "$file did not finish within $hook_seconds s." ;;

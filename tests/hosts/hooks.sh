@@ -90,10 +90,10 @@ case_recipes() {
   on 3 'printf "global\n stats socket ipv4@*:9999 level admin\nlisten app\n bind :81\n server host-1 10.78.0.11:2379\n" >/etc/haproxy/haproxy.cfg
     echo ARGS=--cluster.listen-address= >/etc/default/prometheus-alertmanager
     systemctl restart haproxy prometheus-alertmanager'
-  awk '/^```sh/ { file = n++ ? "10-silence" : "20-balancer"; next } /^```/ { file = "" }
+  awk '/^```sh/ { file = n++ ? "10-silence" : "20-pool=app"; next } /^```/ { file = "" }
     file { sub(/[a-z]+\.example\.org/, "10.78.0.13"); print >file }' "$source_dir/docs/guide/hooks.md"
   add_hook 10-silence
-  add_hook 20-balancer
+  add_hook 20-pool=app
   trace restart systemctl 'restart*etcd'
   connect etcd
   hold restart

@@ -13,16 +13,21 @@ stand_in() { # name script. $real is the program that it hides.
 }
 
 in_job_session() { library=$library work=$work ${TEST_SHELL:-sh} -c '. "$library/../node/session.sh"; QUORATE_DIR=$work; eval "$0"' "$1"; }
-job_has_ended() { said=$(in_job_session 'q_status 1 100') && printf '%s\n' "$said" | grep -q '^same-boot [a-z]* 0$'; }
+job_has_ended() { said=$(in_job_session 'q_status 1 100') && printf '%s\n' "$said" | grep -q '^same-boot [a-z]* [0-9]'; }
 
-# SCRIPT. The first report of the job's end must have its last line, from which a step takes its value.
-job_reports_position() {
+run_job() { # script
   mkdir -p jobs/1
   echo 'q_staged= q_check_seconds=10' >jobs/1/variables.sh
   echo "$1" >jobs/1/run.sh
   touch jobs/1/check.sh jobs/1/output jobs/1/result
   in_job_session '${TEST_SHELL:-sh} "$library/../node/job.sh" "$work/jobs/1" "$q_boot" 0 &'
   await job_has_ended
+  says '^same-boot [a-z]* 0$'
+}
+
+# SCRIPT. The first report of the job's end must have its last line, from which a step takes its value.
+job_reports_position() {
+  run_job "$1"
   [ ! -e daemon ] || children=$(cat daemon)
   equal "$(printf '%s\n' "$said" | sed 1d)" position=15
 }
@@ -48,6 +53,11 @@ test_job_leaves_daemon() {
 test_job_output_is_late() {
   stand_in dd 'sleep 1; exec "$real" "$@"'
   job_reports_position 'echo position=15'
+}
+
+test_job_outlives_dd() {
+  stand_in dd 'exit 1'
+  run_job 'seq 100000'
 }
 
 # With -k, the timeout of uutils ends with 125, which otherwise means an error of its own or of Docker.
