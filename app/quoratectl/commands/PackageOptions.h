@@ -33,9 +33,12 @@ stageEverywhere(Session& session, const service::ClusterStatus& status, const Pa
 joinedOptions(std::initializer_list<std::vector<OptionSpec>> groups);
 /// The request that these options give, without a cluster and a package.
 [[nodiscard]] Result<service::PlanRequest> planRequestOf(const Arguments& arguments);
+/// The same with the target of `upgradeOptions`. For other commands, --to may name a node.
+[[nodiscard]] Result<service::PlanRequest> upgradeRequestOf(const Arguments& arguments);
+using RequestReader = Result<service::PlanRequest> (*)(const Arguments&);
 
 /// Connects, verifies the package if one is given, and reads the other options.
-void withPlanRequest(Session& session,
-                     const std::function<void(const service::PlanRequest&)>& next);
+void withPlanRequest(Session& session, const std::function<void(const service::PlanRequest&)>& next,
+                     RequestReader read = planRequestOf);
 
 } // namespace quorate::ctl

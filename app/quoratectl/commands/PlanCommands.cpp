@@ -251,11 +251,12 @@ void makePlan(Session& session)
         session.endWith(usage(Text::tr("plan needs --procedure ID or --to VERSION")));
         return;
     }
-    withPlanRequest(session, [&session](const service::PlanRequest& request) {
+    const auto create = [&session](const service::PlanRequest& request) {
         session.whenReady<procedure::Plan>(
             session.services().upgrades().plan(request),
             [&session](const procedure::Plan& plan) { writePlan(session, plan); });
-    });
+    };
+    withPlanRequest(session, create, upgradeRequestOf);
 }
 
 void simulatePlan(Session& session)

@@ -187,8 +187,8 @@ TEST(CommandLine, NoFileIsWrittenTwiceOrOverWhatIsRead)
 TEST(CommandLine, ANodeIsNotReadAsAVersion)
 {
     EXPECT_EQ(planRequestOf(accepted("switchover --to db-2")).value().to, QString());
-    EXPECT_EQ(planRequestOf(accepted("upgrade --to 3.5")).value().to, text("3.5"));
-    EXPECT_EQ(planRequestOf(accepted("plan --to 3.5")).value().to, text("3.5"));
+    EXPECT_EQ(upgradeRequestOf(accepted("upgrade --to 3.5")).value().to, text("3.5"));
+    EXPECT_EQ(upgradeRequestOf(accepted("plan --to 3.5")).value().to, text("3.5"));
 }
 
 TEST(CommandLine, ADashIsStandardOutput)

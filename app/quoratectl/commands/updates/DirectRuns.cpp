@@ -133,7 +133,7 @@ void upgradeDirectly(Session& session)
     session.progress().announce(
         usesRepository ? Text::tr("Refreshing the package indexes and creating the plan")
                        : Text::tr("Creating the plan"));
-    withPlanRequest(session, [&session](service::PlanRequest request) {
+    const auto upgrade = [&session](service::PlanRequest request) {
         if (request.package && request.procedure.isEmpty()) {
             const ClusterIdentity cluster = statusFor(session, request)->identity;
             const auto id = procedureForPackage(
@@ -145,7 +145,8 @@ void upgradeDirectly(Session& session)
             request.procedure = *id;
         }
         planAndRun(session, request);
-    });
+    };
+    withPlanRequest(session, upgrade, upgradeRequestOf);
 }
 
 void patchHosts(Session& session)

@@ -57,16 +57,7 @@ Result<std::optional<TimePoint>> windowEndOf(const Arguments& arguments, const c
     return TimePoint(Millis(at.toMSecsSinceEpoch()));
 }
 
-/// For some commands, --to names a node instead.
-bool hasVersionOption(const Arguments& arguments)
-{
-    return arguments.has("--to")
-           && std::ranges::any_of(arguments.spec()->options, [](const OptionSpec& option) {
-                  return qstrcmp(option.name, "--to") == 0 && qstrcmp(option.value, "VERSION") == 0;
-              });
-}
-
-Result<void> checkTargetOptions(const Arguments& arguments)
+Result<void> checkExclusions(const Arguments& arguments)
 {
     static const QRegularExpression pattern(QStringLiteral(R"(\A[\w*?[][\w.+*?[\]!-]*\z)"));
     for (const QString& given : arguments.values("--exclude")) {
@@ -75,15 +66,6 @@ Result<void> checkTargetOptions(const Arguments& arguments)
                 Text::tr("--exclude needs one package name or pattern, not \"%1\"").arg(given)));
         }
     }
-    if (hasVersionOption(arguments)
-        && (arguments.value("--to").trimmed().isEmpty() || arguments.has("--package"))) {
-        return fail(usage(
-            Text::tr("--to needs a version or \"latest\", and cannot be combined with --package")));
-    }
-    if (arguments.has("--component") && (!arguments.has("--to") || arguments.has("--procedure"))) {
-        return fail(
-            usage(Text::tr("--component needs --to, and cannot be combined with --procedure")));
-    }
     return {};
 }
 
@@ -91,7 +73,7 @@ Result<void> checkTargetOptions(const Arguments& arguments)
 
 Result<service::PlanRequest> planRequestOf(const Arguments& arguments)
 {
-    if (const auto usable = checkTargetOptions(arguments); !usable) {
+    if (const auto usable = checkExclusions(arguments); !usable) {
         return fail(usable.error());
     }
     auto parameters = parametersOf(arguments);
@@ -112,12 +94,28 @@ Result<service::PlanRequest> planRequestOf(const Arguments& arguments)
     request.nodes = nodesOf(arguments);
     request.window = {*start, *end};
     request.pausesAtNoReturn = arguments.has("--pause-at-no-return");
-    request.to = hasVersionOption(arguments) ? arguments.value("--to").trimmed() : QString();
-    request.component = arguments.value("--component");
     request.securityOnly = arguments.has("--security-only");
     request.excluded = arguments.values("--exclude");
     return ticketOf(arguments).map([&request](const QString& ticket) {
         request.ticket = ticket;
+        return request;
+    });
+}
+
+Result<service::PlanRequest> upgradeRequestOf(const Arguments& arguments)
+{
+    if (arguments.has("--to")
+        && (arguments.value("--to").trimmed().isEmpty() || arguments.has("--package"))) {
+        return fail(usage(
+            Text::tr("--to needs a version or \"latest\", and cannot be combined with --package")));
+    }
+    if (arguments.has("--component") && (!arguments.has("--to") || arguments.has("--procedure"))) {
+        return fail(
+            usage(Text::tr("--component needs --to, and cannot be combined with --procedure")));
+    }
+    return planRequestOf(arguments).map([&arguments](service::PlanRequest request) {
+        request.to = arguments.value("--to").trimmed();
+        request.component = arguments.value("--component");
         return request;
     });
 }
@@ -169,12 +167,13 @@ std::vector<OptionSpec> joinedOptions(std::initializer_list<std::vector<OptionSp
     return all;
 }
 
-void withPlanRequest(Session& session, const std::function<void(const service::PlanRequest&)>& next)
+void withPlanRequest(Session& session, const std::function<void(const service::PlanRequest&)>& next,
+                     RequestReader read)
 {
-    session.withCluster([&session, next](service::ClusterService& cluster) {
+    session.withCluster([&session, next, read](service::ClusterService& cluster) {
         const ClusterId id = cluster.status()->identity.id;
-        const auto finish = [&session, next, id](std::optional<Package> package) {
-            auto request = planRequestOf(session.arguments());
+        const auto finish = [&session, next, read, id](std::optional<Package> package) {
+            auto request = read(session.arguments());
             if (!request) {
                 session.endWith(request.error());
                 return;
