@@ -154,7 +154,7 @@ cannot_come_back() {
   refused checks-failed upgrade --plan plan.yaml --yes
   expect_output 'library absent'
   exits 1 ctl upgrade --plan plan.yaml --yes --override postgresql-configuration
-  expect_stop operation-failed 'could not access file "absent"'
+  expect_stop operation-failed 'could not access file "absent"|konnte nicht auf Datei »absent« zugreifen'
   cancel_failed_run
 
   note "the replica is reinitialised"
