@@ -26,6 +26,7 @@ ErrorLine errorLineIn(const QString& output)
     static const std::array byRank{
         linePattern(R"(^( |E: |dpkg).*No.space.left.*)"), // the service may have been down before
         reported, ofHost, linePattern(R"(^(?!debconf:).*is.not.installed.*)"),
+        linePattern(R"(^.*(unmet|Failed).dependencies:\n\K.+)"),
         // A package's script says what is wrong just before the package manager reports its
         // failure.
         linePattern(

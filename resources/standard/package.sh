@@ -76,7 +76,7 @@ package_check() (
     rpm) rpm -U --test --oldpackage --replacepkgs "$package_dir"/*.rpm ;;
     pip) pip_files --dry-run ;;
     *) tarball_check; exit ;;
-  esac || die "The dry run failed, and nothing was changed. If a dependency is missing, stage its file together with the package."
+  esac || die "The dry run failed, and nothing was changed."
 )
 
 package_install() (

@@ -66,6 +66,16 @@ TEST(JobStatus, AFailedPackageScriptIsQuoted)
                 testing::HasSubstr("Unknown modifier 'u!' … a"));
 }
 
+TEST(JobStatus, AMissingDependencyIsQuoted)
+{
+    for (const QString& cause :
+         {u"The following packages have unmet dependencies:\n a : Depends: libb\n"_qs,
+          u"error: Failed dependencies:\n\tlibb is needed by a\n"_qs}) {
+        EXPECT_THAT(failureExcerpt(cause + u"a summary\nof two lines\n"_qs, 2).toStdString(),
+                    testing::HasSubstr("libb"));
+    }
+}
+
 TEST(JobStatus, TheResultNamesAFullDisk)
 {
     const auto result = [](const char* report) {

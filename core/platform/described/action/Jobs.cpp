@@ -73,13 +73,16 @@ QString plainName(QString text)
     return text.replace(other, QStringLiteral("-"));
 }
 
-OperationStatus failedAction(const char* code, const Text& message, const QString& output)
+QString failureExcerpt(const QString& output, int lines)
 {
     const QString cause = ssh::lastLines(errorLineIn(output).text);
-    QString last = ssh::lastLines(output, 2);
-    if (!last.contains(cause)) {
-        last.prepend(cause + QStringLiteral(" … "));
-    }
+    const QString last = ssh::lastLines(output, lines);
+    return last.contains(cause) ? last : cause + QStringLiteral(" … ") + last;
+}
+
+OperationStatus failedAction(const char* code, const Text& message, const QString& output)
+{
+    const QString last = failureExcerpt(output, 2);
     const Text text =
         last.isEmpty() ? message : Text::tr("%1. Last output: %2").arg(message, hostOutput(last));
     return {.state = State::Failed,
@@ -267,7 +270,9 @@ OperationStatus Jobs::withDownload(OperationStatus status, const NodeId& node,
                 .error = download->error(),
                 .output = status.output};
     }
-    status.message = Text::tr("Downloaded to %1 (SHA-256 %2)").arg(path, **download);
+    const Text downloaded = Text::tr("Downloaded to %1 (SHA-256 %2)").arg(path, **download);
+    status.message =
+        status.isOutputIncomplete ? Text::sentences({downloaded, status.message}) : downloaded;
     return status;
 }
 

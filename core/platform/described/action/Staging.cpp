@@ -5,6 +5,7 @@
 #include "core/base/Retry.h"
 #include "core/base/ShellQuote.h"
 #include "core/domain/BackupPackage.h"
+#include "core/platform/described/action/Jobs.h"
 #include "core/platform/described/host/Substitution.h"
 #include "core/ssh/Diagnosis.h"
 
@@ -122,7 +123,7 @@ private:
                                  hostOutput(ssh::lastLines(QString::fromUtf8(output->text)))),
                         Text::tr("Correct this, or choose another backup")));
         } else if (output->status != 0) {
-            const QString said = ssh::lastLines(QString::fromUtf8(output->text), 3);
+            const QString said = failureExcerpt(QString::fromUtf8(output->text), 3);
             finish(fail(
                 ErrorKind::Conflict, QStringLiteral("package-refused"),
                 Text::tr("The package was not staged on %1: %2")
