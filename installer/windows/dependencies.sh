@@ -74,6 +74,7 @@ build_cli11() { with_cmake -DCLI11_BUILD_{TESTS,EXAMPLES,DOCS}=OFF; }
 # With MinGW it would reject certificates for IP addresses, because old versions lacked inet_pton.
 build_cpp-httplib() { sed 's/^#ifndef __MINGW32__$/#if 1/' httplib.h >"$prefix/include/httplib.h"; }
 build_libharu() {
+  rm -f include/hpdf_config.h # it would hide the one that CMake writes
   with_cmake -DLIBHPDF_SHARED=OFF -DCMAKE_DISABLE_FIND_PACKAGE_PNG=ON
   find "$prefix/lib" -name 'lib*hpdf*.a' ! -name libhpdf.a -exec mv {} "$prefix/lib/libhpdf.a" ';'
 }
