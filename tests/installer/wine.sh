@@ -39,7 +39,7 @@ wait_for() { # command…
   fail "timed out waiting for: $*"
 }
 ctl() { wine quoratectl --home "C:/${data##*/}/$check" "$@"; }
-upgraded_nodes() { ctl status --json | jq '[.nodes[] | select(.version == "14.2.0")] | length'; }
+nodes_on() { ctl status --json | jq --arg version "$1" '[.nodes[] | select(.version == $version)] | length'; }
 start_cluster() { wine quorate-sandbox up --dir "$check cluster" --speed 60 </dev/null && ctl connect "$check cluster/cluster.json"; }
 
 check_unit() {
@@ -63,8 +63,8 @@ check_unit() {
 # From an empty home, the window starts a practice cluster and upgrades it.
 check_window() {
   wine quorate.exe --home "$check" --demo-drive "Z:$results/pictures" --demo-look 2500
-  (($(upgraded_nodes) == 3)) || fail "the nodes were not upgraded"
-  wine quorate-sandbox down --dir "$check/practice"
+  (($(nodes_on 2.11.0) == 3)) || fail "the nodes were not upgraded"
+  wine quorate-sandbox down --dir "$check/practice-cm"
 }
 
 check_secret() {
@@ -115,7 +115,7 @@ check_interrupt() {
   wait $! || true
   tail -n 3 upgrade.json
   tail -n 1 upgrade.json | jq -e '.result == "paused" and .attention.code == "paused"'
-  (($(upgraded_nodes) == 1)) || fail "the run did not pause after the first node"
+  (($(nodes_on 14.2.0) == 1)) || fail "the run did not pause after the first node"
   wine quorate-sandbox down --dir "$check cluster"
 }
 
