@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ssh/Diagnosis.h"
 
+#include "core/base/ErrorLine.h"
 #include "core/base/LocalNetwork.h"
 #include "core/base/VisibleText.h"
 
@@ -18,6 +19,13 @@ QString lastLines(const QString& output, qsizetype count)
     QString text =
         lines.mid(std::max<qsizetype>(lines.size() - count, 0)).join(QLatin1String(" / "));
     return visibleText(text.chopped(text.endsWith(u'.') ? 1 : 0).right(kLengthMax));
+}
+
+QString failureExcerpt(const QString& output, qsizetype lines)
+{
+    const QString cause = lastLines(errorLineIn(output).text);
+    const QString last = lastLines(output, lines);
+    return last.contains(cause) ? last : cause + QStringLiteral(" … ") + last;
 }
 
 Error diagnose(const QString& host, const QString& messages, bool wasConnected, os::Family system)

@@ -31,4 +31,7 @@ inline constexpr QLatin1String kAccountExpired("account-expired");
 /// The last lines of a program's output, short enough for a message.
 [[nodiscard]] QString lastLines(const QString& output, qsizetype count = 1);
 
+/// The last `lines` of a failed script's output, after the line that names the cause.
+[[nodiscard]] QString failureExcerpt(const QString& output, qsizetype lines);
+
 } // namespace quorate::ssh

@@ -3,6 +3,7 @@
 #include "core/platform/described/action/Jobs.h"
 #include "core/platform/feature/Pulses.h"
 #include "core/platform/feature/Trials.h"
+#include "core/ssh/Diagnosis.h"
 #include "tests/unit/system/LocalHosts.h"
 
 #include <QJsonDocument>
@@ -71,7 +72,7 @@ TEST(JobStatus, AMissingDependencyIsQuoted)
     for (const QString& cause :
          {u"The following packages have unmet dependencies:\n a : Depends: libb\n"_qs,
           u"error: Failed dependencies:\n\tlibb is needed by a\n"_qs}) {
-        EXPECT_THAT(failureExcerpt(cause + u"a summary\nof two lines\n"_qs, 2).toStdString(),
+        EXPECT_THAT(ssh::failureExcerpt(cause + u"a summary\nof two lines\n"_qs, 2).toStdString(),
                     testing::HasSubstr("libb"));
     }
 }

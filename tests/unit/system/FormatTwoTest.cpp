@@ -146,5 +146,15 @@ TEST_F(FormatTwo, APackageThatOneHostRefusesIsUploadedToNone)
     EXPECT_FALSE(QFile::exists(path("a/quorate/packages")));
 }
 
+TEST_F(FormatTwo, ARefusalQuotesTheCauseAboveItsLastLines)
+{
+    write("x.rpm", "x");
+    const Package package{.sizeBytes = 1, .files = {{u"x.rpm"_qs, path("x.rpm"), 1, {}}}};
+    const auto platform = open(with("package: {accept: 'echo No space left; seq 9; false'}"));
+    const auto staged = test::waitFor(platform->stage(package, {a}, {}, {}));
+    ASSERT_FALSE(staged.has_value());
+    EXPECT_TRUE(staged.error().message.english().endsWith(u"No space left … 7 / 8 / 9"));
+}
+
 } // namespace
 } // namespace quorate::platform::described

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/described/action/Jobs.h"
 
-#include "core/base/ErrorLine.h"
 #include "core/base/HostOutput.h"
 #include "core/base/ShellQuote.h"
 #include "core/domain/BackupPackage.h"
@@ -73,16 +72,9 @@ QString plainName(QString text)
     return text.replace(other, QStringLiteral("-"));
 }
 
-QString failureExcerpt(const QString& output, int lines)
-{
-    const QString cause = ssh::lastLines(errorLineIn(output).text);
-    const QString last = ssh::lastLines(output, lines);
-    return last.contains(cause) ? last : cause + QStringLiteral(" … ") + last;
-}
-
 OperationStatus failedAction(const char* code, const Text& message, const QString& output)
 {
-    const QString last = failureExcerpt(output, 2);
+    const QString last = ssh::failureExcerpt(output, 2);
     const Text text =
         last.isEmpty() ? message : Text::tr("%1. Last output: %2").arg(message, hostOutput(last));
     return {.state = State::Failed,

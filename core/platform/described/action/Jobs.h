@@ -10,9 +10,6 @@ inline constexpr qsizetype kOutputKeptBytes = 32LL * 1024; ///< of each action, 
 /// Safe as a file name and in the name of a systemd unit.
 [[nodiscard]] QString plainName(QString text);
 
-/// The last `lines` of a failed script's output, after the line that names the cause.
-[[nodiscard]] QString failureExcerpt(const QString& output, int lines);
-
 /// The states of an action, for Jobs and DirectActions.
 [[nodiscard]] OperationStatus failedAction(const char* code, const Text& message,
                                            const QString& output);

@@ -5,7 +5,6 @@
 #include "core/base/Retry.h"
 #include "core/base/ShellQuote.h"
 #include "core/domain/BackupPackage.h"
-#include "core/platform/described/action/Jobs.h"
 #include "core/platform/described/host/Substitution.h"
 #include "core/ssh/Diagnosis.h"
 
@@ -119,11 +118,11 @@ private:
         } else if (output->status != 0 && isBackup()) {
             finish(fail(ErrorKind::Precondition, QStringLiteral("backup-refused"),
                         Text::tr("%1 cannot use this backup: %2")
-                            .arg(m_progress.node.value,
-                                 hostOutput(ssh::lastLines(QString::fromUtf8(output->text)))),
+                            .arg(m_progress.node.value, hostOutput(ssh::failureExcerpt(
+                                                            QString::fromUtf8(output->text), 1))),
                         Text::tr("Correct this, or choose another backup")));
         } else if (output->status != 0) {
-            const QString said = failureExcerpt(QString::fromUtf8(output->text), 3);
+            const QString said = ssh::failureExcerpt(QString::fromUtf8(output->text), 3);
             finish(fail(
                 ErrorKind::Conflict, QStringLiteral("package-refused"),
                 Text::tr("The package was not staged on %1: %2")
@@ -211,7 +210,7 @@ Async<bool> acceptedByAll(Hosts& hosts, const Package& package, const std::vecto
                     return fail(
                         ErrorKind::Validation, QStringLiteral("package-refused"),
                         Text::tr("Nothing was uploaded, because %1 cannot use this package: %2")
-                            .arg(nodes[at].value, hostOutput(ssh::lastLines(
+                            .arg(nodes[at].value, hostOutput(ssh::failureExcerpt(
                                                       QString::fromUtf8(results[at]->text), 3))),
                         Text::tr("Choose another package"));
                 }
