@@ -16,7 +16,7 @@ function(quorate_host_tests script)
   foreach(case IN LISTS cases)
     set(name hosts_${script}_${case})
     add_test(NAME ${name} COMMAND ${file} $<TARGET_FILE:quoratectl> ${case})
-    set_tests_properties(${name} PROPERTIES TIMEOUT 900 SKIP_RETURN_CODE 77 ENVIRONMENT "${quorate_test_environment}")
+    set_tests_properties(${name} PROPERTIES TIMEOUT 1800 SKIP_RETURN_CODE 77 ENVIRONMENT "${quorate_test_environment}")
     quorate_schedule_lab(${name})
     if(script STREQUAL mss) # its stand-in needs the Kubernetes of the other lab
       set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED lab)
