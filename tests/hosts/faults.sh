@@ -68,7 +68,7 @@ release_during_cut() { # event host [hosts to release]
   cut_ssh "$2"
   release "$1" "${3:-}"
   await "the console to lose its connection" has_dropped "$2" severed
-  mend_ssh "$2"
+  await "host-$2, which the job may have rebooted" mend_ssh "$2"
 }
 
 case_cut_in_each_action() {
