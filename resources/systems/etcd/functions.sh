@@ -143,7 +143,9 @@ upgrade_is_supported() (
   ! is_occasion roll-back || not_applicable
   running=$(etcd_field version) || etcd_unanswered "etcd did not report its version."
   case $running:$target_version in
-    3.4.*:3.5*) ! uses_authentication || die "etcd does not support a rolling upgrade from 3.4 to 3.5 while user authentication is on." ;;
+    3.4.*:3.5*)
+      [ "$kind" != learner ] || not_applicable # it refuses the question, which the voters answer for the cluster
+      ! uses_authentication || die "etcd does not support a rolling upgrade from 3.4 to 3.5 while user authentication is on." ;;
     3.5.*:3.6*)
       etcd_read_disk
       ! etcd_is_on enable-v2 || die "enable-v2 is set, but etcd 3.6 has no v2 API. Migrate its clients and data first."
