@@ -229,7 +229,7 @@ private:
             line[QStringLiteral("files")] = QJsonArray::fromStringList(files);
             printJson(line);
         } else {
-            printHead(view.sentence);
+            printHead(headlineOf(view));
             if (!view.probe.title.isEmpty()) {
                 print(run::availabilityOf(view, m_session.now()).sentence);
             }
@@ -363,6 +363,14 @@ private:
 void awaitTaken(Session& session, const run::RunView& asked) { new Awaiter(session, asked); }
 
 void followRun(Session& session, const RunId& id, From from) { new Follower(session, id, from); }
+
+Text headlineOf(const run::RunView& view)
+{
+    const auto& stop = view.attention;
+    const bool repeatsCause = stop && stop->title == view.sentence && !stop->summary.isEmpty()
+                              && run::stopCauseOf(view).isOfService;
+    return repeatsCause ? stop->summary : view.sentence;
+}
 
 void printStop(Session& session, const run::RunView& view)
 {

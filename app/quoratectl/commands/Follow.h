@@ -16,6 +16,9 @@ void followRun(Session& session, const RunId& id, From from);
 /// manual step of `asked`, then ends the session.
 void awaitTaken(Session& session, const run::RunView& asked);
 
+/// The run's state in a sentence, without a service's error that printStop quotes.
+[[nodiscard]] Text headlineOf(const run::RunView& view);
+
 /// Why the run has stopped, and what to do; nothing if it has not.
 void printStop(Session& session, const run::RunView& view);
 

@@ -180,7 +180,8 @@ void sayRun(Session& session)
         return;
     }
     printHead(view->title);
-    print(Text::join({view->id.value, view->result(), view->sentence, view->quorumNotice}, " · "));
+    print(
+        Text::join({view->id.value, view->result(), headlineOf(*view), view->quorumNotice}, " · "));
     for (const Text& note : view->lineage.notes) {
         if (note != view->sentence) {
             print(note);
