@@ -131,14 +131,16 @@ cmupdate() {
 set_audit_store() { for host in $hosts; do stand_in "$host" "{\"audit_in_database\": \"$1\"}" >/dev/null; done; }
 failing_cmupdate() { exits 1 cmupdate; }
 
+expect_audit_store_task() {
+  expect_equal "the open cleanup tasks" "$(run_json | jq -r '.obligations[] | select(.openedAt and .closedAt == null).id')" audit-store
+}
+
 case_offline() {
   start_managers 2 $v10 $v11
   plan ciphertrust-offline --param version=2.11.0 --backup-folder backups
   ctl_start upgrade --plan plan.yaml --yes $(accepting users-cut-off outage manual-steps)
   guided 'Stop writing audit records' set_audit_store false
-  await_guided 'Install cmupdate'
-  expect_equal "the open cleanup tasks" "$(run_json | jq -r '.obligations[] | select(.openedAt and .closedAt == null).id')" audit-store
-  guided 'Install cmupdate'
+  guided 'Install cmupdate' expect_audit_store_task
   note "the operator confirms what was not done"
   guided 'Run cmupdate prepare'
   cp "$folder/run.json" "$folder/prepare.json"
