@@ -132,7 +132,7 @@ set_audit_store() { for host in $hosts; do stand_in "$host" "{\"audit_in_databas
 failing_cmupdate() { exits 1 cmupdate; }
 
 expect_audit_store_task() {
-  expect_equal "the open cleanup tasks" "$(run_json | jq -r '.obligations[] | select(.openedAt and .closedAt == null).id')" audit-store
+  expect_equal "the open cleanup tasks" "$(jq -r '.obligations[] | select(.openedAt and .closedAt == null).id' "$folder/run.json")" audit-store
 }
 
 case_offline() {

@@ -117,7 +117,7 @@ Async<bool> writeOnEveryHost(Hosts& hosts, const QString& title,
         }
         return fail(ErrorKind::Conflict, QStringLiteral("certificate-refused"),
                     Text::tr("The new files cannot be stored: %1")
-                        .arg(hostOutput(ssh::lastLines(QString::fromUtf8(output.text)))),
+                        .arg(hostOutput(ssh::failureExcerpt(QString::fromUtf8(output.text), 1))),
                     Text::tr("No certificate was replaced. Check the free disk space on the host"));
     };
     const auto write = [&](const NodeId& node) {
