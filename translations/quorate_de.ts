@@ -27886,6 +27886,18 @@ Weitere Hilfe
         <source>The host&apos;s disk is full, so this output may be incomplete</source>
         <translation>Der Datenträger des Hosts ist voll, daher kann diese Ausgabe unvollständig sein</translation>
     </message>
+    <message>
+        <source>In an outage</source>
+        <translation>Bei einem Ausfall</translation>
+    </message>
+    <message>
+        <source>Run the recovery that status recommends</source>
+        <translation>Die von status empfohlene Wiederherstellung ausführen</translation>
+    </message>
+    <message>
+        <source>Replace the cluster&apos;s data with a backup</source>
+        <translation>Die Clusterdaten durch eine Sicherung ersetzen</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>

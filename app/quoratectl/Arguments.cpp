@@ -83,8 +83,12 @@ Error unknownCommand(const QStringList& words)
     }
     const Text message = Text::tr("Unknown command \"%1\"").arg(words.join(u' '));
     const QString closest = std::ranges::min(names, {}, typos);
-    if (typos(closest) <= kTyposMax) {
-        return usage(message, Text::tr("Did you mean quoratectl %1?").arg(closest));
+    const bool isTypo = typos(closest) <= kTyposMax;
+    // The group may have been left out, as in "restore".
+    names.removeIf([&](const QString& name) { return name.section(u' ', 1) != words.first(); });
+    if (isTypo || names.size() == 1) {
+        return usage(message,
+                     Text::tr("Did you mean quoratectl %1?").arg(isTypo ? closest : names.first()));
     }
     return usage(message, ofGroup.isEmpty() ? Text() : list);
 }

@@ -73,6 +73,13 @@ std::vector<HelpSection> everydaySections()
           {"rollback",
            Text::tr("Return to the previous version"),
            {"--cluster db", "b57849dc --yes"}}}},
+        {Text::tr("In an outage"),
+         {{"recover",
+           Text::tr("Run the recovery that status recommends"),
+           {"etcd-start", "galera-bootstrap --off db-3 --confirm db --yes"}},
+          {"backup restore",
+           Text::tr("Replace the cluster's data with a backup"),
+           {"latest", "snapshot.db --confirm kv --yes"}}}},
     };
 }
 

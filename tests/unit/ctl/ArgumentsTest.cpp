@@ -95,6 +95,7 @@ TEST(CommandLine, AnUnknownCommandGetsASuggestionOrTheCommandsOfItsGroup)
              {"node drian a", "Did you mean quoratectl node drain?"},
              {"metr import a", "Did you mean quoratectl meter import?"},
              {"metr", "Did you mean quoratectl meter?"},
+             {"restore latest", "Did you mean quoratectl backup restore?"},
              {"meter", "retention"},
              {"meter frobnicate", "The commands of quoratectl meter are: "},
              {"frobnicate", "See quoratectl --help"},
