@@ -326,11 +326,14 @@ check_manifests() (
   [ -z "$added" ] || die "kubeadm would add these flags, which the manifests do not have now: $added."
 )
 
+# FILE, in JSON or YAML
+flatten_file() { json_flatten <"$1" || observe_list cat "$1" | yaml_flatten; }
+
 # A zero stands for the default. kubeadm sets the runtime's socket, and systemd-resolved's file, for each node.
 check_kubelet_settings() (
   shared=$(config_map kubelet-config kubelet | yaml_flatten)
   for file in "${patches:-/nonexistent}"/kubeletconfiguration* /var/lib/kubelet/instance-config.yaml; do
-    [ ! -f "$file" ] || shared=$(printf '%s\n' "$shared"; { json_flatten <"$file" || yaml_flatten <"$file"; } |
+    [ ! -f "$file" ] || shared=$(printf '%s\n' "$shared"; flatten_file "$file" |
       awk '/^[0-9]+\.path=/ { path = substr($0, index($0, "=") + 2); gsub("/", ".", path) } { sub(/^[0-9]+\.value/, path); print }')
   done
   lost=$(lines_lost "$shared" "$(observe cat /var/lib/kubelet/config.yaml | yaml_flatten)" |
@@ -341,13 +344,14 @@ check_kubelet_settings() (
 # The kubelet reads every file whose name does not start with a dot.
 check_manifest_copies() (
   for file in /etc/kubernetes/manifests/*; do
-    [ ! -f "$file" ] || { json_flatten <"$file" || yaml_flatten <"$file"; } |
+    [ ! -f "$file" ] || flatten_file "$file" |
       file=$file awk -F = '{ is[$1] = $2 } END { if ("metadata.name" in is) print is["metadata.namespace"] "/" is["metadata.name"], ENVIRON["file"] }'
   done | awk '{ pod = $1; sub(/[^ ]* /, "") } pod in first { print first[pod] " and " $0 " both define the pod " pod "."; twice = 1 } { first[pod] = $0 } END { exit twice }'
 )
 
 check_removed_apis() (
   is_control_plane || not_applicable
+  observe own_api >/dev/null # each API server has its own record, so the balancer will not do
   used=$(observe kube get --raw /metrics | awk -F '"' -v minor="$(minor_of "$target_version")" '/^apiserver_requested_deprecated_apis[{].* 1$/ {
     for (n = 1; n < NF; n += 2) { name = $n; gsub(/.*[{,]|=/, "", name); is[name] = $(n + 1) }
     if (split(is["removed_release"], part, ".") && part[2] <= minor + 0) print is["group"] "/" is["version"], is["resource"] }' | joined)
@@ -467,6 +471,7 @@ check_test_job() (
   said=$(kube -n kube-system run upgrade-health-check --dry-run=server --restart Never --image "$(cluster_setting imageRepository)/pause" \
     --overrides '{"spec": {"securityContext": {"runAsUser": 999, "runAsGroup": 999, "runAsNonRoot": true}}}' 2>&1) ||
     die "The pod of kubeadm's test Job would be refused: $said"
+  [ -n "$said" ] || fail_unknown "kubectl gave no verdict on the pod of kubeadm's test Job."
 )
 
 external_authorities() (
