@@ -55,8 +55,8 @@ service_state() {
   case $q_state in *Result=exit-code*) echo "Error=$(service_error "$@" 2>/dev/null)" ;; esac
 }
 
-# Prints the program's own error from its last start, which a usage text or stack trace may have pushed out of sight.
-service_error() (
+# [UNIT]. Prints the end of what the program has logged since its last start.
+service_last_log() (
   name=$(service_property Id "$@")
   unit_failed=d9b373ed55a64feb8242e02dbe79a49c # the ID of systemd's message
   # In a restart loop, the present start may not have reached its error yet.
@@ -66,7 +66,12 @@ service_error() (
   esac
   [ -n "$start" ] || start=$(journalctl -q -n 1 -o export "UNIT=$name" | value_of INVOCATION_ID)
   # The journal cannot tell the unit of a process that has already ended.
-  journalctl -q -b -o cat -n 2000 "_SYSTEMD_INVOCATION_ID=$start" + "_PID=$(service_property ExecMainPID "$name")" | awk '
+  journalctl -q -b -o cat -n 2000 "_SYSTEMD_INVOCATION_ID=$start" + "_PID=$(service_property ExecMainPID "$name")"
+)
+
+# Prints the program's own error from its last start, which a usage text or stack trace may have pushed out of sight.
+service_error() (
+  service_last_log "$@" | awk '
     function field(key) { return match(error, "\"" key "\":\"([^\"\\\\]|\\\\.)*") ? substr(error, RSTART + length(key) + 4, RLENGTH - length(key) - 4) : "" }
     /^[ \t]|^$/ || usage { next }
     { line = tolower($0) }

@@ -138,7 +138,7 @@ expect_damage_is_found() { # command, run in host-1's member folder
   await "the damage to be found" has_problem data-lost:host-1
   exits 1 ctl status
   expect_output 'member reinitialise'
-  expect_output 'It reported: (wal|panic)'
+  expect_output 'It reported: (wal|panic|fatal error: fault)'
   expect_no_match "starting the member is advised" etcd-start "$output"
 }
 
@@ -149,7 +149,8 @@ case_damaged_files() {
   on 1 'mkdir /var/lib/etcd/default/member.before-restore' # etcd warns about it, but it is not the cause
   connect etcd
   # shellcheck disable=SC2016 # the host expands it
-  for damage in 'sed -i s/ultramarine/ultraviolet/ wal/*.wal' 'dd if=/bin/sh bs=8 count=1 conv=notrunc of="$(ls wal/*.wal)"'; do
+  for damage in 'sed -i s/ultramarine/ultraviolet/ wal/*.wal' 'dd if=/bin/sh bs=8 count=1 conv=notrunc of="$(ls wal/*.wal)"' \
+    'dd if=/dev/zero bs=4096 seek=2 count=64 conv=notrunc of=snap/db' 'truncate -s 8192 snap/db' 'truncate -s 4096 snap/db'; do
     expect_damage_is_found "$damage"
     on 1 'systemctl stop etcd; cd /var/lib/etcd/default; rm -r member; mv /var/tmp/member .; systemctl reset-failed; systemctl start etcd'
     await_healthy

@@ -47,12 +47,20 @@ metrics() {
   done
 }
 
+# Reads a log. bbolt's freepages walks the whole database when it is opened, and a damaged page can crash it with any message.
+reports_damage() {
+  awk '/Was the raft log corrupted|wal(pb)?: (crc mismatch|max entry size)/ { found = 1 }
+    /open database.*(invalid database|checksum error|file size too small)|backend from snapshot.*failed to find database/ { found = 1 }
+    /^panic: |^unexpected fault address/ { crashed = 1 }
+    crashed && /bbolt.*freepages/ { found = 1 }
+    END { exit !found }'
+}
+
 # Prints "lost", or "unknown" and the path of the database. Started without its log, a member finds that the leader remembers more.
 examine_stopped() (
-  damaged='Was the raft log corrupted|wal(pb)?: (crc mismatch|max entry size)|open database.*invalid database'
   etcd_read_disk
   [ -z "$unsure" ] || exit 0
-  if ! etcd_has_data || journalctl -q -o cat -n 40 -u "$unit" | grep -qE "$damaged"; then
+  if ! etcd_has_data || service_last_log | reports_damage; then
     echo lost
   else
     echo "unknown $data_dir/member/snap/db"
