@@ -36,24 +36,25 @@ expect_version() {
 }
 
 case_upgrade() {
-  local pods
+  local pods leader
   start_kubernetes 4 node
   ctl discover --ssh-config lab/ssh_config host-2
   expect_output 'connect --system kubeadm.* host-2 host-1 host-3 host-4'
   expect_equal "the first proposal" "$(grep -om 1 'connect --system [a-z]*' "$output")" 'connect --system kubeadm'
   pods=$(web_pods)
   lab load
+  leader=$(lab leader)
   upgrade ctl
   expect_equal "the last kubelet" "$(grep 'Upgrade the kubelet: Done' "$output" | tail -n 1 | cut -d ' ' -f 2)" host-4
-  expect_output 'Order: .*\(leader\), host-4'
+  expect_output "Order: (host-., ){2}host-$leader, host-4\."
   expect_output 'point of no return'
   expect_no_match "the plan has a doubt" -E 'no-handover|simulated run does not' "$output"
   expect_unharmed
-  expect_no_false_interruption
   expect_version "$new"
   expect_equal "pods that were not evicted" "$(comm -12 <(echo "$pods") <(web_pods))" ''
   on_each "$planes" "tar -xOf /var/lib/quorate/kubeadm-before-$new.tar --wildcards '*/kube-apiserver.yaml' | grep -q v$old"
   exits 1 ctl run rollback --yes
+  expect_no_false_interruption
 }
 
 # ---------------------------------------------------------------------------------------------------- interruptions
