@@ -148,9 +148,14 @@ TEST_F(LabSmoke, withoutMajorityAnApiServerAnswersButIsNotReady)
     LabCall readiness;
     readiness.path = QStringLiteral("/readyz?verbose");
     readiness.limitMs = 15'000;
-    const LabReply reply = lab().send(1, readiness);
+    LabReply reply;
+    // The API server limits the rate of this check, and repeats its last result in between.
+    const auto blamesEtcd = [&] {
+        reply = lab().send(1, readiness);
+        return reply.body.contains("[-]etcd failed");
+    };
+    EXPECT_TRUE(waitUntil(blamesEtcd, kSettled)) << reply.body.toStdString();
     EXPECT_EQ(reply.status, 500);
-    EXPECT_THAT(reply.body.toStdString(), ::testing::HasSubstr("[-]etcd failed"));
     lab().on(2);
     lab().on(3);
     EXPECT_TRUE(waitUntil([] { return isWhole(); }, kSettled));
