@@ -79,7 +79,7 @@ std::vector<HelpSection> everydaySections()
            {"etcd-start", "galera-bootstrap --off db-3 --confirm db --yes"}},
           {"backup restore",
            Text::tr("Replace the cluster's data with a backup"),
-           {"latest", "snapshot.db --confirm kv --yes"}}}},
+           {"latest", "--confirm kv --yes snapshot.db"}}}},
     };
 }
 
