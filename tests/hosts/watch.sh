@@ -80,6 +80,21 @@ case_probe_agrees() {
   grep -qF "$(availability .sentence | jq -r 'split(" There is no data")[0]')" report/*.html || fail "the report lacks the sentence"
 }
 
+# The balancer keeps choosing an API server whose etcd member hangs, while the others serve.
+case_probe_kubeadm() {
+  local follower
+  needs_kubeadm
+  hold_restart 3 kubeadm
+  read -r follower < <(followers)
+  for _ in 1 2 3; do on "$follower" "pkill -STOP -x etcd; sleep $frozen_seconds; pkill -CONT -x etcd; sleep 3"; done
+  on_each "$hosts" 'pkill -STOP -x etcd'
+  sleep "$frozen_seconds"
+  on_each "$hosts" 'pkill -CONT -x etcd'
+  await_healthy
+  expect_agreement
+  expect_equal "the number of interruptions" "$(availability '[.spans[] | select(.served | not)] | length')" 1
+}
+
 # Only SSH is cut, so clients notice nothing.
 case_lost_connection_is_a_gap() {
   hold_restart 2 keepalived

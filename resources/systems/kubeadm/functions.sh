@@ -185,11 +185,18 @@ own_node() {
   "$@" || { ! is_control_plane && "$@"; }
 }
 
-# The API server reads a single object from etcd, so this needs the quorum.
+# The API server reads a single object from etcd, so this needs the quorum. A balancer keeps choosing a stalled server for some
+# seconds, so a request without success is followed by two at once, which reach different servers. The first success counts.
 probe_api() (
   server=$(is_control_plane && kubeconfig_field /etc/kubernetes/admin.conf server) || server=$kubelet_server
-  set -- api_get "$server/api/v1/nodes/$node_name" -f -m 1.8 -o /dev/null
-  "$@" || { [ $? != 28 ] && "$@"; } # a client connects again at once
+  ask() { api_get "$server/api/v1/nodes/$node_name" -f -m "$1" -o /dev/null && echo 0 || echo $?; }
+  {
+    ask 1.8 &
+    sleep 0.4 && echo 1 2>/dev/null && { ask 1.4 & ask 1.4; } & # echo fails once the reader has ended
+  } | {
+    while read -r code; do case $code in 0 | 126 | 127) exit "$code" ;; esac; done
+    exit 1
+  }
 )
 
 # ---------------------------------------------------------------------------------------------------- draining
@@ -351,8 +358,8 @@ check_manifest_copies() (
 
 check_removed_apis() (
   is_control_plane || not_applicable
-  observe own_api >/dev/null # each API server has its own record, so the balancer will not do
-  used=$(observe kube get --raw /metrics | awk -F '"' -v minor="$(minor_of "$target_version")" '/^apiserver_requested_deprecated_apis[{].* 1$/ {
+  server=$(observe own_api) # each API server has its own record, so the balancer will not do
+  used=$(observe kube --server "$server" get --raw /metrics | awk -F '"' -v minor="$(minor_of "$target_version")" '/^apiserver_requested_deprecated_apis[{].* 1$/ {
     for (n = 1; n < NF; n += 2) { name = $n; gsub(/.*[{,]|=/, "", name); is[name] = $(n + 1) }
     if (split(is["removed_release"], part, ".") && part[2] <= minor + 0) print is["group"] "/" is["version"], is["resource"] }' | joined)
   [ -z "$used" ] || die "Since this API server started, clients have used APIs that Kubernetes $target_version no longer has: $used."

@@ -13,7 +13,8 @@ start_api_balancer() {
   local i
   {
     printf '%s\n' global 'maxconn 500' 'nbthread 1' 'listen api' "bind $api_endpoint" 'timeout connect 1s' 'timeout client 1h' \
-      'timeout server 1h' 'timeout check 4s' 'option redispatch 1' 'option httpchk GET /readyz'
+      'timeout server 1h' 'timeout check 4s' 'option redispatch 1' 'option httpchk GET /readyz' \
+      'log stdout format iso daemon' 'log-format "%ci to %s, %Tt ms, %B bytes"'
     for i in 1 2 3; do echo "server host-$i $(host_address "$i"):6443 check check-ssl verify none inter 1s rise 1 fall 2"; done
   } >"$dir/balancer.cfg"
   # shellcheck disable=SC2016
