@@ -66,7 +66,8 @@ service_last_log() (
   esac
   [ -n "$start" ] || start=$(journalctl -q -n 1 -o export "UNIT=$name" | value_of INVOCATION_ID)
   # The journal cannot tell the unit of a process that has already ended.
-  journalctl -q -b -o cat -n 2000 "_SYSTEMD_INVOCATION_ID=$start" + "_PID=$(service_property ExecMainPID "$name")"
+  journalctl -q -o cat -n 2000 "_SYSTEMD_INVOCATION_ID=$start" + "_PID=$(service_property ExecMainPID "$name")" \
+    "_BOOT_ID=$(tr -d - </proc/sys/kernel/random/boot_id)"
 )
 
 # Prints the program's own error from its last start, which a usage text or stack trace may have pushed out of sight.

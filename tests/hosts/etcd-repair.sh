@@ -131,31 +131,44 @@ case_diverged() {
 }
 
 # Starting such a member again cannot help, so that must not be the advice.
-expect_damage_is_found() { # command, run in host-1's member folder
-  note "$1"
-  on 1 "systemctl stop etcd; cd /var/lib/etcd/default; cp -a member /var/tmp; cd member; LC_ALL=C $1"
+expect_damage_is_found() { # etcd's error; command, run in host-1's member folder
+  note "$2"
+  on 1 "systemctl stop etcd; cd /var/lib/etcd/default; cp -a member /var/tmp; cd member; export LC_ALL=C; $2"
   exits 1 on 1 'systemctl start etcd'
   await "the damage to be found" has_problem data-lost:host-1
   exits 1 ctl status
   expect_output 'member reinitialise'
-  expect_output 'It reported: (wal|panic|fatal error: fault)'
+  expect_output "It reported: .*$1"
   expect_no_match "starting the member is advised" etcd-start "$output"
 }
 
+try_damage() {
+  expect_damage_is_found "$@"
+  on 1 'systemctl stop etcd; cd /var/lib/etcd/default; rm -r member; mv /var/tmp/member .; systemctl reset-failed; systemctl start etcd'
+  await_healthy
+}
+
+# shellcheck disable=SC2016 # the host expands the commands
 case_damaged_files() {
-  local damage
   start_lab 3 etcd
   on 1 'etcdctl put colour ultramarine; etcdctl put later value'
   on 1 'mkdir /var/lib/etcd/default/member.before-restore' # etcd warns about it, but it is not the cause
   connect etcd
-  # shellcheck disable=SC2016 # the host expands it
-  for damage in 'sed -i s/ultramarine/ultraviolet/ wal/*.wal' 'dd if=/bin/sh bs=8 count=1 conv=notrunc of="$(ls wal/*.wal)"' \
-    'dd if=/dev/zero bs=4096 seek=2 count=64 conv=notrunc of=snap/db' 'truncate -s 8192 snap/db' 'truncate -s 4096 snap/db'; do
-    expect_damage_is_found "$damage"
-    on 1 'systemctl stop etcd; cd /var/lib/etcd/default; rm -r member; mv /var/tmp/member .; systemctl reset-failed; systemctl start etcd'
-    await_healthy
-  done
-  expect_damage_is_found 'dd if=/dev/zero bs=4096 count=2 conv=notrunc of=snap/db'
+  try_damage 'crc mismatch' 'sed -i s/ultramarine/ultraviolet/ wal/*.wal'
+  try_damage 'max entry size' 'dd if=/bin/sh bs=8 count=1 conv=notrunc of="$(ls wal/*.wal)"'
+  try_damage '(freepages|fatal error: fault)' 'dd if=/dev/zero bs=4096 seek=2 count=64 conv=notrunc of=snap/db' # it varies
+  try_damage 'fatal error: fault' 'truncate -s 8192 snap/db'
+  try_damage 'file size too small' 'truncate -s 4096 snap/db'
+  try_damage 'checksum error' 'for at in 40 4136; do printf x | dd bs=1 seek=$at conv=notrunc of=snap/db; done'
+  on 1 'echo ETCD_SNAPSHOT_COUNT=2 >>/etc/default/etcd; systemctl restart etcd; for key in a b c d; do etcdctl put $key x; done'
+  try_damage 'failed to find database' 'truncate -s 0 snap/db'
+  expect_damage_is_found 'invalid database' 'dd if=/dev/zero bs=4096 count=2 conv=notrunc of=snap/db'
+
+  note "the host boots without starting etcd"
+  on 1 'mkdir -p /var/log/journal; journalctl --flush; journalctl --sync; systemctl disable etcd'
+  lab off 1
+  lab on 1
+  await "the damage to be found in the previous boot's log" has_problem data-lost:host-1
   ctl member reinitialise host-1 --yes
   expect_members host-1 host-2 host-3
   on 1 'etcdctl get colour | grep ultramarine'
