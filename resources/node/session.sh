@@ -65,10 +65,12 @@ q_probe_start() {
   q_dir=$q_lease_dir/probe.$1 q_untaken=0 q_previous=''
   read -r q_from _ </proc/uptime && mkdir -p "$q_dir" || return
   {
+    # Linux may share out the processors by session (autogroup). Beside our polls and checks, a request would time out on a busy host.
+    q_apart=$(command -v setsid)
     while [ "$q_untaken" -lt "$q_untaken_max" ]; do
       { sleep "$q_interval" || sleep 1; } &
       # Through standard input, because the script may hold secrets.
-      printf '{ %s\n} </dev/null' "$2" | timeout -s KILL "$q_seconds_max" sh
+      printf '{ %s\n} </dev/null' "$2" | ${q_apart:+setsid} timeout -s KILL "$q_seconds_max" sh
       case $? in
         0) q_result=served ;;
         125 | 126 | 127 | 213 | 214) q_result=unknown ;; # a missing program, not_verified, not_applicable

@@ -438,7 +438,7 @@ availability() { run_json | jq -e ".availability | $1"; }
 expect_no_false_interruption() {
   availability "any(.spans[]; .served)" || fail "the probe was never served"
   availability ".longestInterruptionMs <= $(jq .longestPause lab/load.json) * 1000 + $difference_max_ms" ||
-    fail "the probe reports a longer interruption than the writer saw"
+    fail "the probe reports a longer interruption than the writer saw: $(availability '.spans | map(select(.served | not))')"
 }
 
 # After an outage, the availability rule is no longer of interest.

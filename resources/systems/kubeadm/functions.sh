@@ -192,7 +192,7 @@ probe_api() (
   ask() { api_get "$server/api/v1/nodes/$node_name" -f -m "$1" -o /dev/null && echo 0 || echo $?; }
   {
     ask 1.8 &
-    sleep 0.4 && echo 1 2>/dev/null && { ask 1.4 & ask 1.4; } & # echo fails once the reader has ended
+    sleep 0.7 && echo 1 2>/dev/null && { ask 1.1 & ask 1.1; } & # echo fails once the reader has ended
   } | {
     while read -r code; do case $code in 0 | 126 | 127) exit "$code" ;; esac; done
     exit 1
