@@ -186,7 +186,7 @@ own_node() {
 }
 
 # The API server reads a single object from etcd, so this needs the quorum. A balancer keeps choosing a stalled server for some
-# seconds, so a request without success is followed by two at once, which reach different servers. The first success counts.
+# seconds, so a request without success is followed by two at once, which seldom both reach it. The first success counts.
 probe_api() (
   server=$(is_control_plane && kubeconfig_field /etc/kubernetes/admin.conf server) || server=$kubelet_server
   ask() { api_get "$server/api/v1/nodes/$node_name" -f -m "$1" -o /dev/null && echo 0 || echo $?; }
