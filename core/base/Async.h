@@ -3,7 +3,6 @@
 
 #include "core/base/Resolver.h"
 
-#include <QFutureWatcher>
 #include <QObject>
 
 #include <atomic>
@@ -37,14 +36,47 @@ template <typename T>
     return takeValue(future);
 }
 
-/// Calls `use(Result<T>)` once, even if the promise was dropped, which a plain `then` ignores.
-/// `use` is a std::function so that Qt's continuations are compiled once per T, not once per
-/// caller.
-template <typename T>
-void onAnswer(QFuture<tl::expected<T, Error>> future, std::function<void(Result<T>)> use)
+/// What follows a future. It hides the types of the result and of the caller's function, so that
+/// Qt's continuations and watchers are compiled only once.
+class Continuation {
+public:
+    virtual ~Continuation() = default;
+    virtual void run() = 0;
+};
+
+/// Runs `next` once, even if the promise was dropped, which a plain `then` ignores.
+void whenDone(QFuture<void> future, std::unique_ptr<Continuation> next);
+/// The same from the event loop of `context`, unless that object is destroyed first.
+void whenDone(const QFuture<void>& future, QObject* context, std::unique_ptr<Continuation> next);
+
+template <typename T, typename Use>
+[[nodiscard]] std::unique_ptr<Continuation> passingResult(Async<T> future, Use use)
 {
-    future.then([use](const QFuture<Result<T>>& done) { use(takeResult<T>(done)); })
-        .onCanceled([use] { use(Result<T>(fail(cancelledError()))); });
+    struct Passing final : Continuation {
+        Passing(Async<T>&& from, Use&& to)
+            : source(std::move(from))
+            , receiver(std::move(to))
+        {}
+        void run() override { receiver(takeResult<T>(source)); }
+
+        Async<T> source;
+        Use receiver;
+    };
+    // make_unique would compile another unique_ptr for each caller.
+    return std::unique_ptr<Continuation>(new Passing(std::move(future), std::move(use)));
+}
+
+/// Calls `use(Result<T>)` once, on the thread that finishes `future` or drops its promise.
+template <typename T, typename Use>
+void onAnswer(QFuture<tl::expected<T, Error>> future, Use use)
+{
+    whenDone(QFuture<void>(future), passingResult<T>(future, std::move(use)));
+}
+
+template <typename T>
+void resolveWith(Async<T> from, Resolver<T> to)
+{
+    onAnswer<T>(std::move(from), [to](Result<T> answer) { to.resolve(std::move(answer)); });
 }
 
 template <typename T, typename Next>
@@ -78,16 +110,14 @@ template <typename T, typename Next>
     using Handed = detail::HandedOn<decltype(detail::callWith<T>(next, Result<T>(fail(Error{}))))>;
     using U = typename Handed::type;
     Resolver<U> out;
-    auto shared = std::make_shared<Next>(std::move(next));
-    detail::onAnswer<T>(std::move(first), [out, shared](Result<T> result) {
+    detail::onAnswer<T>(std::move(first), [out, next = std::move(next)](Result<T> result) mutable {
         if (!result) {
             out.resolve(fail(std::move(result).error()));
             return;
         }
-        auto returned = detail::callWith<T>(*shared, std::move(result));
+        auto returned = detail::callWith<T>(next, std::move(result));
         if constexpr (Handed::isAsync) {
-            detail::onAnswer<U>(std::move(returned),
-                                [out](Result<U> answer) { out.resolve(std::move(answer)); });
+            detail::resolveWith<U>(std::move(returned), out);
         } else {
             out.resolve(std::move(returned));
         }
@@ -100,14 +130,8 @@ template <typename T, typename Next>
 template <typename T, typename Handle>
 void deliver(QFuture<tl::expected<T, Error>> future, QObject* context, Handle handle)
 {
-    auto* watcher = new QFutureWatcher<Result<T>>(context);
-    QObject::connect(watcher, &QFutureWatcherBase::finished, context,
-                     [watcher, handle = std::move(handle)]() mutable {
-                         Result<T> result = detail::takeResult<T>(watcher->future());
-                         watcher->deleteLater();
-                         handle(std::move(result));
-                     });
-    watcher->setFuture(std::move(future));
+    detail::whenDone(QFuture<void>(future), context,
+                     detail::passingResult<T>(future, std::move(handle)));
 }
 
 /// Collects all results, including errors, in input order. An empty list is ready immediately.

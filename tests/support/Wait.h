@@ -4,6 +4,8 @@
 #include "core/base/Async.h"
 #include "core/base/Time.h"
 
+#include <QFutureWatcher>
+
 #include <functional>
 #include <optional>
 #include <tuple>

@@ -80,6 +80,30 @@ TEST(AndThen, CarriesValuesThatCannotBeCopied)
     EXPECT_EQ(waitFor(size), Result<int>(5));
 }
 
+TEST(AndThen, ReleasesWhatItCapturedOnceThePromiseHasEnded)
+{
+    for (const bool isResolved : {true, false}) {
+        const auto captured = std::make_shared<int>(1);
+        {
+            const Resolver<int> first;
+            std::ignore =
+                andThen(first.future(), [captured](int) { return Result<int>(*captured); });
+            EXPECT_EQ(captured.use_count(), 2);
+            if (isResolved) {
+                first.resolve(1);
+            }
+        }
+        EXPECT_EQ(captured.use_count(), 1) << isResolved;
+    }
+}
+
+TEST(AndThen, ReleasesWhatItCapturedAfterAnAnswerThatWasReady)
+{
+    const auto captured = std::make_shared<int>(1);
+    std::ignore = andThen(ready<int>(1), [captured](int) { return Result<int>(*captured); });
+    EXPECT_EQ(captured.use_count(), 1);
+}
+
 TEST(AndThen, StartsFromAnAnswerWithoutValue)
 {
     const Result<void> success;
