@@ -13,6 +13,7 @@ option(QUORATE_WIDGETS "Build the desktop program (needs Qt Widgets, Charts, Svg
 option(QUORATE_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 option(QUORATE_PCH "Use precompiled headers for Qt" ON)
 option(QUORATE_UNITY "Compile several sources at once: a third of the time from nothing" ON)
+option(QUORATE_WHOLE_UNITS "Compile each target as one unit, until one of its sources is edited" OFF)
 option(QUORATE_TESTS "Build the tests" ON)
 option(QUORATE_FUZZ "Build all for libFuzzer: what an input reaches is counted (needs clang)" OFF)
 option(QUORATE_BENCH "Build the benchmarks" OFF)
@@ -21,6 +22,7 @@ set(QUORATE_OPTIMISE "" CACHE STRING "Libraries that an unoptimised build compil
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/cmake)
 include(QuorateDependencies)
 include(QuorateTargets)
+include(QuorateTests)
 
 # A platform is a folder below core/platform and its name here (docs/extending.md). By the same name cluster files, plans and
 # the store know it, and it is the folder's C++ namespace.

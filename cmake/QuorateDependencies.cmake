@@ -55,4 +55,5 @@ if(QUORATE_TESTS)
   find_package(GTest REQUIRED)
 endif()
 qt_standard_project_setup()
+set(CMAKE_AUTOMOC OFF) # see QuorateSources.cmake
 set(CMAKE_AUTOUIC OFF) # there are no .ui files

@@ -2,27 +2,8 @@
 # Every folder below tests/ (one or two levels) that has a CMakeLists.txt, support first. `fuzz` and `bench` have
 # options of their own and are added by the root.
 set_property(DIRECTORY PROPERTY QUORATE_FOR_TESTS ON)
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 8) # so that a changed test compiles in seconds
+set(quorate_sources_per_unit 8) # so that a changed test compiles in seconds
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
-
-# Moves the GoogleTest cases that match the patterns from each test (or shard) of a program into a test NAME_rare, which only
-# `./dev test --full` runs.
-function(quorate_rare_cases program)
-  string(JOIN ":" patterns ${ARGN})
-  get_directory_property(names TESTS)
-  list(FILTER names INCLUDE REGEX "^${program}(_[0-9]+)?$")
-  foreach(name IN LISTS names)
-    add_test(NAME ${name}_rare COMMAND ${program} --gtest_filter=${patterns})
-    foreach(property IN ITEMS COST ENVIRONMENT FIXTURES_REQUIRED LABELS PROCESSORS TIMEOUT)
-      get_test_property(${name} ${property} value)
-      if(value)
-        set_tests_properties(${name}_rare PROPERTIES ${property} "${value}")
-      endif()
-    endforeach()
-    set_property(TEST ${name}_rare APPEND PROPERTY LABELS rare)
-    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT "GTEST_FILTER=-${patterns}")
-  endforeach()
-endfunction()
 
 add_subdirectory(support)
 

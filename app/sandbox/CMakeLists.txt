@@ -1,13 +1,53 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # quorate-sandbox: the practice cluster. The library has what tests share with it: its files and processes.
 quorate_library(NAME sandbox
-  SOURCES ActivationFile.cpp Authority.cpp Files.cpp PackageFile.cpp Processes.cpp Settings.cpp
-  LINKS quorate::base OpenSSL::Crypto PRIVATE_LINKS Qt6::Network)
+  SOURCES
+    ActivationFile.cpp
+    Authority.cpp
+    Files.cpp
+    PackageFile.cpp
+    Processes.cpp
+    Settings.cpp
+  LINKS quorate::base OpenSSL::Crypto
+  PRIVATE_LINKS Qt6::Network)
 quorate_program(NAME quorate-sandbox
-  SOURCES api/Routes.cpp api/CertificateRoutes.cpp api/MemberRoutes.cpp api/MeteringRoutes.cpp api/NodeRoutes.cpp api/PackageRoutes.cpp api/ProductRoutes.cpp api/ReplicationRoutes.cpp
-          api/Api.cpp node/ClusterCertificate.cpp cli/Commands.cpp cli/CommandsControl.cpp node/Consensus.cpp node/EventHub.cpp node/Faults.cpp api/LeaseRoutes.cpp node/Node.cpp
-          node/Backups.cpp node/Host.cpp node/Members.cpp node/Operations.cpp node/Products.cpp node/Replication.cpp node/Services.cpp node/Software.cpp node/Views.cpp node/NodeRecord.cpp cli/Options.cpp
-          node/Peers.cpp api/Server.cpp node/ServiceSettings.cpp cli/Run.cpp cli/Supervisor.cpp node/Uploads.cpp main.cpp cli/ActivationCommand.cpp
+  SOURCES
+    api/Api.cpp
+    api/CertificateRoutes.cpp
+    api/LeaseRoutes.cpp
+    api/MemberRoutes.cpp
+    api/MeteringRoutes.cpp
+    api/NodeRoutes.cpp
+    api/PackageRoutes.cpp
+    api/ProductRoutes.cpp
+    api/ReplicationRoutes.cpp
+    api/Routes.cpp
+    api/Server.cpp
+    cli/ActivationCommand.cpp
+    cli/Commands.cpp
+    cli/CommandsControl.cpp
+    cli/Options.cpp
+    cli/Run.cpp
+    cli/Supervisor.cpp
+    main.cpp
+    node/Backups.cpp
+    node/ClusterCertificate.cpp
+    node/Consensus.cpp
+    node/EventHub.cpp
+    node/Faults.cpp
+    node/Host.cpp
+    node/Members.cpp
+    node/Node.cpp
+    node/NodeRecord.cpp
+    node/Operations.cpp
+    node/Peers.cpp
+    node/Products.cpp
+    node/Replication.cpp
+    node/Services.cpp
+    node/ServiceSettings.cpp
+    node/Software.cpp
+    node/Uploads.cpp
+    node/Views.cpp
   LINKS quorate::sandbox OpenSSL::SSL OpenSSL::Crypto Threads::Threads httplib::httplib Qt6::Network CLI11::CLI11)
 # The only source that includes CLI11, which is slow to compile.
 set_source_files_properties(cli/Options.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

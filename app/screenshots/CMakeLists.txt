@@ -1,7 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The catalogue alone, for the test that looks at each scene.
 quorate_library(NAME scenes
-  SOURCES CertificateScenes.cpp MeteringScenes.cpp PodScenes.cpp ProductScenes.cpp Scenes.cpp TroubleScenes.cpp
+  SOURCES
+    CertificateScenes.cpp
+    MeteringScenes.cpp
+    PodScenes.cpp
+    ProductScenes.cpp
+    Scenes.cpp
+    TroubleScenes.cpp
   LINKS quorate::ui_shell quorate::fixtures quorate::procedure Qt6::Widgets quorate::ui_metering LibArchive::LibArchive)
 quorate_program(NAME quorate-screenshots
   SOURCES main.cpp

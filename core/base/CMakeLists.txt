@@ -1,6 +1,23 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME base
-  SOURCES Assert.cpp Async.cpp Clock.cpp Error.cpp ErrorLine.cpp HostOutput.cpp Json.cpp Log.cpp PlainFile.cpp Retry.cpp Secret.cpp SecretText.cpp Text.cpp
-    TextValue.cpp Time.cpp TimeWords.cpp Version.cpp VisibleText.cpp
+  SOURCES
+    Assert.cpp
+    Async.cpp
+    Clock.cpp
+    Error.cpp
+    ErrorLine.cpp
+    HostOutput.cpp
+    Json.cpp
+    Log.cpp
+    PlainFile.cpp
+    Retry.cpp
+    Secret.cpp
+    SecretText.cpp
+    Text.cpp
+    TextValue.cpp
+    Time.cpp
+    TimeWords.cpp
+    Version.cpp
+    VisibleText.cpp
   LINKS quorate::os tl::expected
   PRIVATE_LINKS OpenSSL::Crypto)

@@ -1,6 +1,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME certificate
-  SOURCES Board.cpp BoardFiles.cpp Explain.cpp Files.cpp JavaStore.cpp Judge.cpp LastKnown.cpp Leaf.cpp Pem.cpp Read.cpp
-    Rehearsal.cpp Request.cpp Revocation.cpp Summary.cpp Trust.cpp Unwrapper.cpp HostFile.cpp Rollout.cpp X509.cpp
+  SOURCES
+    Board.cpp
+    BoardFiles.cpp
+    Explain.cpp
+    Files.cpp
+    HostFile.cpp
+    JavaStore.cpp
+    Judge.cpp
+    LastKnown.cpp
+    Leaf.cpp
+    Pem.cpp
+    Read.cpp
+    Rehearsal.cpp
+    Request.cpp
+    Revocation.cpp
+    Rollout.cpp
+    Summary.cpp
+    Trust.cpp
+    Unwrapper.cpp
+    X509.cpp
   LINKS quorate::base
   PRIVATE_LINKS LibArchive::LibArchive OpenSSL::Crypto)

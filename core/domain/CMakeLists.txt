@@ -1,5 +1,23 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME domain
-  SOURCES Act.cpp Availability.cpp Command.cpp ClusterFile.cpp ClusterSnapshot.cpp Enums.cpp NodePlaces.cpp Observation.cpp Package.cpp SshHost.cpp TypedText.cpp Workers.cpp
-    ClusterTraits.cpp Figures.cpp PlatformFacts.cpp RunRecord.cpp Updates.cpp Hooks.cpp PackageVersion.cpp
+  SOURCES
+    Act.cpp
+    Availability.cpp
+    ClusterFile.cpp
+    ClusterSnapshot.cpp
+    ClusterTraits.cpp
+    Command.cpp
+    Enums.cpp
+    Figures.cpp
+    Hooks.cpp
+    NodePlaces.cpp
+    Observation.cpp
+    Package.cpp
+    PackageVersion.cpp
+    PlatformFacts.cpp
+    RunRecord.cpp
+    SshHost.cpp
+    TypedText.cpp
+    Updates.cpp
+    Workers.cpp
   LINKS quorate::base)

@@ -1,18 +1,65 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME metering
-  SOURCES Analysis.cpp Checkouts.cpp Gunzip.cpp LicenceLog.cpp Lmstat.cpp Merge.cpp Names.cpp Packed.cpp Peaks.cpp Reading.cpp Samples.cpp Sessions.cpp
-    Settle.cpp Strays.cpp Sums.cpp Table.cpp TableHead.cpp TextSource.cpp TimeText.cpp Usage.cpp Zone.cpp
-    columns/ColumnZones.cpp columns/DurationText.cpp columns/Durations.cpp
-    workbook/NumberFormat.cpp workbook/SheetChoice.cpp workbook/Workbook.cpp workbook/WorkbookParts.cpp
+  SOURCES
+    Analysis.cpp
+    Checkouts.cpp
+    columns/ColumnZones.cpp
+    columns/Durations.cpp
+    columns/DurationText.cpp
+    Gunzip.cpp
+    LicenceLog.cpp
+    Lmstat.cpp
+    Merge.cpp
+    Names.cpp
+    Packed.cpp
+    Peaks.cpp
+    Reading.cpp
+    Samples.cpp
+    Sessions.cpp
+    Settle.cpp
+    Strays.cpp
+    Sums.cpp
+    Table.cpp
+    TableHead.cpp
+    TextSource.cpp
+    TimeText.cpp
+    Usage.cpp
+    workbook/NumberFormat.cpp
+    workbook/SheetChoice.cpp
+    workbook/Workbook.cpp
+    workbook/WorkbookParts.cpp
+    Zone.cpp
   LINKS quorate::base Threads::Threads
   PRIVATE_LINKS EXPAT::EXPAT LibArchive::LibArchive ZLIB::ZLIB)
 quorate_library(NAME metering_store
-  SOURCES store/ExportRows.cpp store/PastImports.cpp store/PoolSpans.cpp store/UsageDatabase.cpp store/UsageDays.cpp
-    store/UsageDeletion.cpp store/UsageFile.cpp store/UsageImport.cpp store/UsageNames.cpp store/UsagePools.cpp
-    store/UsageSources.cpp store/UsageStore.cpp store/UsageSums.cpp store/UsageUndo.cpp
+  SOURCES
+    store/ExportRows.cpp
+    store/PastImports.cpp
+    store/PoolSpans.cpp
+    store/UsageDatabase.cpp
+    store/UsageDays.cpp
+    store/UsageDeletion.cpp
+    store/UsageFile.cpp
+    store/UsageImport.cpp
+    store/UsageNames.cpp
+    store/UsagePools.cpp
+    store/UsageSources.cpp
+    store/UsageStore.cpp
+    store/UsageSums.cpp
+    store/UsageUndo.cpp
   LINKS quorate::metering quorate::store)
 quorate_library(NAME metering_report
-  SOURCES report/SessionRows.cpp report/Sheet.cpp report/SheetCharts.cpp report/SheetCover.cpp
-    report/SheetPdf.cpp report/SuspectSessions.cpp report/UsageBoard.cpp report/UsageCoverage.cpp report/UsageSheets.cpp
-    report/UsageSummary.cpp report/UsageVerdict.cpp report/UsageVerdictText.cpp
+  SOURCES
+    report/SessionRows.cpp
+    report/Sheet.cpp
+    report/SheetCharts.cpp
+    report/SheetCover.cpp
+    report/SheetPdf.cpp
+    report/SuspectSessions.cpp
+    report/UsageBoard.cpp
+    report/UsageCoverage.cpp
+    report/UsageSheets.cpp
+    report/UsageSummary.cpp
+    report/UsageVerdict.cpp
+    report/UsageVerdictText.cpp
   LINKS quorate::metering quorate::report)

@@ -1,10 +1,46 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME procedure
-  SOURCES Duration.cpp NodeTargets.cpp Parameters.cpp Paths.cpp Plan.cpp StepEffects.cpp Values.cpp Words.cpp check/Checks.cpp check/ChecksCluster.cpp
-    check/ChecksNodes.cpp load/Loader.cpp load/LoaderChecks.cpp load/LoaderGuided.cpp load/LoaderRules.cpp
-    load/LoaderSteps.cpp load/Released.cpp plan/ManualText.cpp plan/Methods.cpp plan/NodeChoices.cpp plan/NoReturn.cpp plan/Notices.cpp
-    plan/PlanCurrent.cpp plan/PlanJson.cpp plan/PlanRead.cpp plan/PlanSources.cpp plan/PlanText.cpp plan/Planner.cpp
-    plan/PlannerJudge.cpp plan/PlannedUpdates.cpp plan/RecordedPlan.cpp plan/Duties.cpp plan/HookSteps.cpp plan/PlanSummary.cpp plan/Revisions.cpp plan/Unroll.cpp plan/Warnings.cpp yaml/Yaml.cpp yaml/YamlMerge.cpp yaml/YamlReader.cpp
+  SOURCES
+    check/Checks.cpp
+    check/ChecksCluster.cpp
+    check/ChecksNodes.cpp
+    Duration.cpp
+    load/Loader.cpp
+    load/LoaderChecks.cpp
+    load/LoaderGuided.cpp
+    load/LoaderRules.cpp
+    load/LoaderSteps.cpp
+    load/Released.cpp
+    NodeTargets.cpp
+    Parameters.cpp
+    Paths.cpp
+    Plan.cpp
+    plan/Duties.cpp
+    plan/HookSteps.cpp
+    plan/ManualText.cpp
+    plan/Methods.cpp
+    plan/NodeChoices.cpp
+    plan/NoReturn.cpp
+    plan/Notices.cpp
+    plan/PlanCurrent.cpp
+    plan/PlanJson.cpp
+    plan/PlannedUpdates.cpp
+    plan/Planner.cpp
+    plan/PlannerJudge.cpp
+    plan/PlanRead.cpp
+    plan/PlanSources.cpp
+    plan/PlanSummary.cpp
+    plan/PlanText.cpp
+    plan/RecordedPlan.cpp
+    plan/Revisions.cpp
+    plan/Unroll.cpp
+    plan/Warnings.cpp
+    StepEffects.cpp
+    Values.cpp
+    Words.cpp
+    yaml/Yaml.cpp
+    yaml/YamlMerge.cpp
+    yaml/YamlReader.cpp
   LINKS quorate::quorum quorate::domain quorate::base
   PRIVATE_LINKS yaml-cpp)
 # The shipped procedures and system definitions, and the scripts for nodes, are part of the program; operators' own come from a folder.

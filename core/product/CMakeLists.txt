@@ -1,4 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME product
-  SOURCES Activation.cpp BackupRecord.cpp Backups.cpp JudgeActivations.cpp Licence.cpp LogText.cpp Matrix.cpp Parity.cpp Properties.cpp Replication.cpp UpdateBoard.cpp VersionOffers.cpp
+  SOURCES
+    Activation.cpp
+    BackupRecord.cpp
+    Backups.cpp
+    JudgeActivations.cpp
+    Licence.cpp
+    LogText.cpp
+    Matrix.cpp
+    Parity.cpp
+    Properties.cpp
+    Replication.cpp
+    UpdateBoard.cpp
+    VersionOffers.cpp
   LINKS quorate::domain)

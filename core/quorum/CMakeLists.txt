@@ -1,5 +1,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME quorum
-  SOURCES Assess.cpp Back.cpp Disagree.cpp Evidence.cpp Gate.cpp Members.cpp Membership.cpp Order.cpp Problems.cpp Rules.cpp
-    NodeLabel.cpp Sentence.cpp Service.cpp Standing.cpp Words.cpp
+  SOURCES
+    Assess.cpp
+    Back.cpp
+    Disagree.cpp
+    Evidence.cpp
+    Gate.cpp
+    Members.cpp
+    Membership.cpp
+    NodeLabel.cpp
+    Order.cpp
+    Problems.cpp
+    Rules.cpp
+    Sentence.cpp
+    Service.cpp
+    Standing.cpp
+    Words.cpp
   LINKS quorate::domain)

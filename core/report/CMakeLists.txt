@@ -1,9 +1,28 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME report
-  SOURCES Evidence.cpp EvidenceFiles.cpp History.cpp HtmlTables.cpp Json.cpp LinkedRuns.cpp PdfWriter.cpp Signer.cpp
-    Verdict.cpp VerdictText.cpp PackageChanges.cpp VotersChart.cpp Zip.cpp released/ArchivePage.cpp
-    ChangeRequest.cpp Incidents.cpp PlanParts.cpp Runbook.cpp RunDocument.cpp
-    document/DocumentHtml.cpp document/DocumentPdf.cpp document/Pages.cpp
+  SOURCES
+    ChangeRequest.cpp
+    document/DocumentHtml.cpp
+    document/DocumentPdf.cpp
+    document/Pages.cpp
+    Evidence.cpp
+    EvidenceFiles.cpp
+    History.cpp
+    HtmlTables.cpp
+    Incidents.cpp
+    Json.cpp
+    LinkedRuns.cpp
+    PackageChanges.cpp
+    PdfWriter.cpp
+    PlanParts.cpp
+    released/ArchivePage.cpp
+    Runbook.cpp
+    RunDocument.cpp
+    Signer.cpp
+    Verdict.cpp
+    VerdictText.cpp
+    VotersChart.cpp
+    Zip.cpp
   LINKS quorate::run quorate::procedure quorate::domain quorate::base
   PRIVATE_LINKS quorate::system LibArchive::LibArchive OpenSSL::Crypto haru::haru)
 

@@ -1,20 +1,168 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The runner alone, for its tests and for programs without the rest.
 quorate_library(NAME runner
-  SOURCES run/RunLog.cpp run/ClientWatch.cpp run/Pace.cpp run/Runner.cpp run/RunPolls.cpp team/RecordOf.cpp team/RunPublisher.cpp
+  SOURCES
+    run/ClientWatch.cpp
+    run/Pace.cpp
+    run/RunLog.cpp
+    run/Runner.cpp
+    run/Runner.h
+    run/RunPolls.cpp
+    team/RecordOf.cpp
+    team/RunPublisher.cpp
   LINKS quorate::run quorate::procedure quorate::platform Qt6::Network)
 quorate_library(NAME service
-  SOURCES cluster/Account.cpp alert/ActivityFeed.cpp change/ActWords.cpp alert/AlertCommand.cpp alert/AlertNews.cpp alert/Alerts.cpp alert/Attention.cpp connection/ClusterActs.cpp connection/ClusterLink.cpp cluster/ClusterRegistry.h connection/ClusterRegistryImpl.cpp cluster/ClusterService.h connection/ClusterServiceImpl.cpp connection/ConfirmedVoters.cpp cluster/ConnectFlow.cpp cluster/Doors.cpp cluster/Environments.cpp connection/HistoryKeeper.cpp cluster/KeptPassword.cpp cluster/KnownClusters.cpp connection/NodeChanges.cpp alert/NodeNeeds.cpp connection/NodePolls.cpp plan/PlanNow.cpp alert/PoolWatch.cpp connection/PlatformHandle.cpp Pool.h run/ReportGlue.cpp run/RunService.cpp
-    plan/Estimates.cpp change/Inspect.cpp cluster/CheckVerdict.cpp plan/Preflight.cpp change/ActChecks.cpp change/CommandChecks.cpp run/LeftLeases.cpp run/RunForwarding.cpp run/RunServiceImpl.cpp run/RunAdmission.cpp plan/Admission.cpp run/Rollback.cpp run/StoppedRun.cpp plan/HostNotices.cpp plan/Patching.cpp run/RunBook.cpp Services.cpp cluster/StatusWords.cpp alert/Timeline.cpp alert/Outage.cpp alert/Webhook.cpp alert/StoredWebhook.cpp cluster/TrustChange.cpp plan/UpgradeService.h
-    plan/UpgradeServiceImpl.cpp Context.cpp ProcessLock.cpp SupportBundle.cpp UsageRecorder.cpp
-    certificate/BoardLook.cpp certificate/ByHand.cpp alert/CertificateNeeds.cpp certificate/CertificateService.h certificate/CertificateServiceImpl.cpp certificate/ExchangeChange.cpp certificate/ExchangeRestore.cpp certificate/ExchangeService.cpp certificate/ExchangeService.h certificate/ExchangeServiceImpl.cpp certificate/ServerTrust.cpp certificate/SigningRequests.cpp certificate/SiteWatch.cpp
-    change/BackupChanges.cpp change/ChangeRun.cpp change/ChangeErrors.cpp change/ChangeWords.cpp change/StepEntries.cpp change/LastBackups.cpp change/MemberChanges.cpp change/HostMemberChanges.cpp change/ProductChanges.cpp change/ServiceChanges.cpp change/ReplicationChanges.cpp certificate/WebServerFront.cpp cluster/Systems.cpp plan/VendorPackages.cpp
-    cluster/ConnectionEdit.cpp cluster/HostList.cpp cluster/HostReport.cpp cluster/HostSurvey.cpp cluster/InputLogs.cpp cluster/SecretSettings.cpp cluster/SshAliases.cpp
-    certificate/AddedAuthorities.cpp certificate/HostExchange.cpp shared/DutyRouter.cpp shared/SharedChecks.cpp shared/Sharers.cpp
-    recovery/Advice.cpp recovery/BackupFiles.cpp recovery/Causes.cpp recovery/Recovery.cpp recovery/Remedies.cpp
-    recovery/Trouble.cpp run/Headline.cpp run/StopAdvice.cpp
-    task/ClusterTasks.cpp task/TaskGuide.cpp task/TaskInput.cpp team/OtherRuns.cpp team/OtherRunWatch.cpp run/DueRun.cpp alert/RunAlert.cpp alert/OpenAlerts.cpp alert/WatchLock.cpp alert/Metrics.cpp cluster/LostSight.cpp plan/SavedPlan.cpp
-    plan/RepositoryUpgrade.cpp plan/UpdateQueries.cpp change/HostHooks.cpp alert/UpdateWatch.cpp run/Salvage.cpp run/TakeOverOffer.cpp run/TakeOvers.cpp run/RunActivity.cpp
-  LINKS quorate::domain quorate::quorum quorate::platform quorate::platforms quorate::net quorate::store quorate::secret quorate::certificate quorate::product
-    quorate::procedure quorate::package quorate::run quorate::runner quorate::simulate quorate::report quorate::log quorate::metering_store Qt6::Network
+  SOURCES
+    alert/ActivityFeed.cpp
+    alert/ActivityFeed.h
+    alert/AlertCommand.cpp
+    alert/AlertNews.cpp
+    alert/Alerts.cpp
+    alert/Alerts.h
+    alert/Attention.cpp
+    alert/Attention.h
+    alert/CertificateNeeds.cpp
+    alert/Metrics.cpp
+    alert/NodeNeeds.cpp
+    alert/OpenAlerts.cpp
+    alert/Outage.cpp
+    alert/PoolWatch.cpp
+    alert/PoolWatch.h
+    alert/RunAlert.cpp
+    alert/StoredWebhook.cpp
+    alert/Timeline.cpp
+    alert/Timeline.h
+    alert/UpdateWatch.cpp
+    alert/UpdateWatch.h
+    alert/WatchLock.cpp
+    alert/WatchLock.h
+    alert/Webhook.cpp
+    certificate/AddedAuthorities.cpp
+    certificate/BoardLook.cpp
+    certificate/ByHand.cpp
+    certificate/CertificateService.h
+    certificate/CertificateServiceImpl.cpp
+    certificate/CertificateServiceImpl.h
+    certificate/ExchangeChange.cpp
+    certificate/ExchangeRestore.cpp
+    certificate/ExchangeService.cpp
+    certificate/ExchangeService.h
+    certificate/ExchangeServiceImpl.cpp
+    certificate/ExchangeServiceImpl.h
+    certificate/HostExchange.cpp
+    certificate/ServerTrust.cpp
+    certificate/SigningRequests.cpp
+    certificate/SigningRequests.h
+    certificate/SiteWatch.cpp
+    certificate/SiteWatch.h
+    certificate/WebServerFront.cpp
+    change/ActChecks.cpp
+    change/ActWords.cpp
+    change/BackupChanges.cpp
+    change/ChangeErrors.cpp
+    change/ChangeRun.cpp
+    change/ChangeRun.h
+    change/ChangeWords.cpp
+    change/CommandChecks.cpp
+    change/HostHooks.cpp
+    change/HostMemberChanges.cpp
+    change/Inspect.cpp
+    change/LastBackups.cpp
+    change/LastBackups.h
+    change/MemberChanges.cpp
+    change/ProductChanges.cpp
+    change/ReplicationChanges.cpp
+    change/ServiceChanges.cpp
+    change/StepEntries.cpp
+    cluster/Account.cpp
+    cluster/CheckVerdict.cpp
+    cluster/ClusterRegistry.h
+    cluster/ClusterService.h
+    cluster/ConnectFlow.cpp
+    cluster/ConnectFlow.h
+    cluster/ConnectionEdit.cpp
+    cluster/Doors.cpp
+    cluster/Environments.cpp
+    cluster/HostList.cpp
+    cluster/HostReport.cpp
+    cluster/HostSurvey.cpp
+    cluster/InputLogs.cpp
+    cluster/KeptPassword.cpp
+    cluster/KnownClusters.cpp
+    cluster/LostSight.cpp
+    cluster/SecretSettings.cpp
+    cluster/SshAliases.cpp
+    cluster/StatusWords.cpp
+    cluster/Systems.cpp
+    cluster/TrustChange.cpp
+    connection/ClusterActs.cpp
+    connection/ClusterActs.h
+    connection/ClusterLink.cpp
+    connection/ClusterLink.h
+    connection/ClusterRegistryImpl.cpp
+    connection/ClusterRegistryImpl.h
+    connection/ClusterServiceImpl.cpp
+    connection/ClusterServiceImpl.h
+    connection/ConfirmedVoters.cpp
+    connection/HistoryKeeper.cpp
+    connection/NodeChanges.cpp
+    connection/NodePolls.cpp
+    connection/NodePolls.h
+    connection/PlatformHandle.cpp
+    connection/PlatformHandle.h
+    Context.cpp
+    plan/Admission.cpp
+    plan/Estimates.cpp
+    plan/HostNotices.cpp
+    plan/Patching.cpp
+    plan/PlanNow.cpp
+    plan/Preflight.cpp
+    plan/RepositoryUpgrade.cpp
+    plan/SavedPlan.cpp
+    plan/UpdateQueries.cpp
+    plan/UpgradeService.h
+    plan/UpgradeServiceImpl.cpp
+    plan/UpgradeServiceImpl.h
+    plan/VendorPackages.cpp
+    Pool.h
+    ProcessLock.cpp
+    recovery/Advice.cpp
+    recovery/BackupFiles.cpp
+    recovery/Causes.cpp
+    recovery/Recovery.cpp
+    recovery/Remedies.cpp
+    recovery/Trouble.cpp
+    run/DueRun.cpp
+    run/Headline.cpp
+    run/LeftLeases.cpp
+    run/ReportGlue.cpp
+    run/Rollback.cpp
+    run/RunActivity.cpp
+    run/RunAdmission.cpp
+    run/RunBook.cpp
+    run/RunForwarding.cpp
+    run/RunService.cpp
+    run/RunService.h
+    run/RunServiceImpl.cpp
+    run/RunServiceImpl.h
+    run/Salvage.cpp
+    run/StopAdvice.cpp
+    run/StoppedRun.cpp
+    run/TakeOverOffer.cpp
+    run/TakeOvers.cpp
+    Services.cpp
+    shared/DutyRouter.cpp
+    shared/SharedChecks.cpp
+    shared/Sharers.cpp
+    SupportBundle.cpp
+    task/ClusterTasks.cpp
+    task/TaskGuide.cpp
+    task/TaskInput.cpp
+    team/OtherRuns.cpp
+    team/OtherRunWatch.cpp
+    UsageRecorder.cpp
+    UsageRecorder.h
+  LINKS quorate::domain quorate::quorum quorate::platform quorate::platforms quorate::net quorate::store quorate::secret
+    quorate::certificate quorate::product quorate::procedure quorate::package quorate::run quorate::runner
+    quorate::simulate quorate::report quorate::log quorate::metering_store Qt6::Network
   PRIVATE_LINKS quorate::power CURL::libcurl OpenSSL::Crypto)

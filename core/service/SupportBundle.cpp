@@ -63,7 +63,7 @@ QByteArray bundledVersions(TimePoint now)
 }
 
 /// Only the scheme, host and port, because any other part may be a secret.
-QString originOf(const QString& address)
+QString addressWithoutPath(const QString& address)
 {
     return QUrl(address).toString(QUrl::RemoveUserInfo | QUrl::RemovePath | QUrl::RemoveQuery
                                   | QUrl::RemoveFragment);
@@ -82,7 +82,7 @@ QJsonObject bundledWindowSettings(const QString& path)
     for (const QString& key : settings.childKeys()) {
         const QString value = settings.value(key).toString();
         all[key] = harmless.contains(key)                  ? value
-                   : key == QLatin1String("usageDatabase") ? originOf(value)
+                   : key == QLatin1String("usageDatabase") ? addressWithoutPath(value)
                                                            : QStringLiteral("[redacted]");
     }
     return all;
@@ -98,7 +98,7 @@ QJsonObject bundledAlertSettings(store::Store& store)
             {QStringLiteral("sound"), read("sound") == QLatin1String("yes")},
             {QStringLiteral("program"),
              log::redacted(QProcess::splitCommand(read("command")).value(0))},
-            {QStringLiteral("webhook"), originOf(read("webhook"))}};
+            {QStringLiteral("webhook"), addressWithoutPath(read("webhook"))}};
 }
 
 QJsonObject bundledCluster(const store::ClusterProfile& profile)
@@ -107,7 +107,7 @@ QJsonObject bundledCluster(const store::ClusterProfile& profile)
     QJsonObject nodes;
     QJsonArray settings;
     for (const ClusterFileNode& node : file.nodes) {
-        nodes[node.id.value] = originOf(node.address.toString());
+        nodes[node.id.value] = addressWithoutPath(node.address.toString());
         for (const auto& [name, value] : node.settings) {
             settings.append(QString(node.id.value + u':' + log::redacted(name + u'=' + value)));
         }
@@ -122,7 +122,7 @@ QJsonObject bundledCluster(const store::ClusterProfile& profile)
             {QStringLiteral("environment"), toString(file.environment)},
             {QStringLiteral("practice"), file.practice.has_value()},
             {QStringLiteral("ownAuthority"), !file.caPem.isEmpty()},
-            {QStringLiteral("server"), originOf(profile.server)},
+            {QStringLiteral("server"), addressWithoutPath(profile.server)},
             {QStringLiteral("user"), profile.user},
             {QStringLiteral("readOnly"), profile.readOnly},
             {QStringLiteral("reserve"), quorum::Policy{}.reserve}, // only a plan has another

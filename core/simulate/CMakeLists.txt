@@ -1,4 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME simulate
-  SOURCES Driver.cpp Explain.cpp ModelAnswers.cpp ModelCluster.cpp ModelJobs.cpp ModelRules.cpp ModelSteps.cpp Operator.cpp Scenarios.cpp Simulate.cpp Looks.cpp
+  SOURCES
+    Driver.cpp
+    Explain.cpp
+    Looks.cpp
+    ModelAnswers.cpp
+    ModelCluster.cpp
+    ModelJobs.cpp
+    ModelRules.cpp
+    ModelSteps.cpp
+    Operator.cpp
+    Scenarios.cpp
+    Simulate.cpp
   LINKS quorate::run quorate::procedure)

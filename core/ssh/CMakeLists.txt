@@ -1,4 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME ssh
-  SOURCES Client.cpp Config.cpp Diagnosis.cpp JumpHosts.cpp Program.cpp Prompts.cpp Shell.cpp Startup.cpp Transfer.cpp
+  SOURCES
+    Client.cpp
+    Client.h
+    Config.cpp
+    Diagnosis.cpp
+    JumpHosts.cpp
+    Program.cpp
+    Prompts.cpp
+    Shell.cpp
+    Startup.cpp
+    Transfer.cpp
   LINKS quorate::base Qt6::Network)

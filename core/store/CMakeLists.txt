@@ -1,4 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME store
-  SOURCES Activity.cpp Database.cpp Incidents.cpp Migrations.cpp OpenActs.cpp Profiles.cpp Runs.cpp Sql.cpp Store.cpp
+  SOURCES
+    Activity.cpp
+    Database.cpp
+    Incidents.cpp
+    Migrations.cpp
+    OpenActs.cpp
+    Profiles.cpp
+    Runs.cpp
+    Sql.cpp
+    Store.cpp
   LINKS quorate::domain Qt6::Sql)

@@ -3,7 +3,6 @@
 quorate_install_manual(manual)
 configure_file(${CMAKE_CURRENT_LIST_DIR}/quorate.rc.in quorate.rc @ONLY)
 add_library(quorate_windows_resources OBJECT ${CMAKE_CURRENT_BINARY_DIR}/quorate.rc)
-set_target_properties(quorate_windows_resources PROPERTIES AUTOMOC OFF)
 foreach(program IN LISTS programs ITEMS quorate-helper)
   target_sources(${program} PRIVATE $<TARGET_OBJECTS:quorate_windows_resources>)
 endforeach()

@@ -6,7 +6,7 @@ if(NOT CMAKE_SYSTEM_NAME STREQUAL Linux)
 endif()
 include(${CMAKE_SOURCE_DIR}/tests/lab/Schedule.cmake)
 
-# Adds the test hosts_SCRIPT_CASE for each function case_CASE of SCRIPT.sh. tests/lab/schedule.txt says when it runs.
+# Adds the test hosts_SCRIPT_CASE for each function case_CASE of SCRIPT.sh. tests/lab/schedule.txt has its host profile.
 function(quorate_host_tests script)
   set(file ${CMAKE_CURRENT_SOURCE_DIR}/${script}.sh)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
@@ -19,7 +19,7 @@ function(quorate_host_tests script)
     set_tests_properties(${name} PROPERTIES TIMEOUT 1800 SKIP_RETURN_CODE 77 ENVIRONMENT "${quorate_test_environment}")
     quorate_schedule_lab(${name})
     if(script STREQUAL mss) # its stand-in needs the Kubernetes of the other lab
-      set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED lab)
+      set_property(TEST ${name} APPEND PROPERTY FIXTURES_REQUIRED kubernetes)
     endif()
     if(name MATCHES kubeadm) # it needs both slots, and kubeadm takes three minutes for each control plane
       set_tests_properties(${name} PROPERTIES TIMEOUT 2400 RESOURCE_GROUPS labs:2)

@@ -6,14 +6,14 @@ quorate_library(NAME lab
   SOURCES KubeLab.cpp LabClient.cpp
   LINKS quorate::support CURL::libcurl
   OWN_HEADERS)
-quorate_test(NAME lab_smoke LABEL integration TIMEOUT 1500 LAB
+quorate_test(NAME lab_smoke IN lab_tests LABEL integration TIMEOUT 1500 LAB
   SOURCES AccessTest.cpp SmokeTest.cpp WorkloadTest.cpp
   LINKS quorate::lab)
 quorate_schedule_lab(lab_smoke)
 
 # Builds the Kubernetes, unless that is done.
 add_test(NAME lab_kubernetes COMMAND ${CMAKE_SOURCE_DIR}/dev lab)
-set_tests_properties(lab_kubernetes PROPERTIES LABELS "integration;lab" TIMEOUT 1500 FIXTURES_SETUP lab COST 20000)
+set_tests_properties(lab_kubernetes PROPERTIES LABELS "integration;lab" TIMEOUT 1500 FIXTURES_SETUP kubernetes COST 20000)
 
 if(CMAKE_SYSTEM_NAME STREQUAL Linux)
   add_test(NAME schedule_of_labs COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/schedule-test.sh ${quorate_test_list})

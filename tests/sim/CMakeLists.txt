@@ -1,6 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-quorate_test(NAME sim_run LABEL sim PLACES 2 TIMEOUT 1500
-  SOURCES AdmissionTest.cpp SimTest.cpp MaintenanceTest.cpp MutationTest.cpp SystemsTest.cpp SimRuns.cpp ../unit/run/RunPlans.cpp
-    KindsTest.cpp RecordedPlanTest.cpp OutageTest.cpp TakeOverTest.cpp ../unit/procedure/OutageSamples.cpp
+quorate_test(NAME sim_run IN simulation_tests LABEL sim PLACES 2 TIMEOUT 1500
+  SOURCES
+    ../unit/procedure/OutageSamples.cpp
+    ../unit/run/RunPlans.cpp
+    AdmissionTest.cpp
+    KindsTest.cpp
+    MaintenanceTest.cpp
+    MutationTest.cpp
+    OutageTest.cpp
+    RecordedPlanTest.cpp
+    SimRuns.cpp
+    SimTest.cpp
+    SystemsTest.cpp
+    TakeOverTest.cpp
   LINKS quorate::simulate quorate::system)
 quorate_rare_cases(sim_run Systems.*EverySingleFault Repairs.*EverySingleFault Admission.*AtEverySize TakeOvers.*AtEveryRecord)

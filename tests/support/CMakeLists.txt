@@ -5,16 +5,26 @@
 set_source_files_properties(Environment.cpp PROPERTIES
   COMPILE_DEFINITIONS "QUORATE_SOURCE_DIR=\"${CMAKE_SOURCE_DIR}\";QUORATE_BINARY_DIR=\"${CMAKE_BINARY_DIR}\"")
 quorate_library(NAME support
-  SOURCES Canary.cpp ChildProcess.cpp DataDriven.cpp Environment.cpp MessageGuard.cpp ModelDump.cpp Print.cpp TempDir.cpp Wait.cpp
+  SOURCES
+    Canary.cpp
+    ChildProcess.cpp
+    DataDriven.cpp
+    Environment.cpp
+    MessageGuard.cpp
+    ModelDump.cpp
+    Print.cpp
+    Selection.cpp
+    TempDir.cpp
+    Wait.cpp
   LINKS quorate::base Qt6::Network GTest::gtest GTest::gmock
   PRIVATE_LINKS Qt6::Test)
-quorate_library(NAME schema_check SOURCES SchemaCheck.cpp OWN_HEADERS)
-quorate_library(NAME support_core SOURCES CoreMain.cpp LINKS quorate::support OWN_HEADERS)
+quorate_library(NAME schema_check OWN_HEADERS SOURCES SchemaCheck.cpp)
+quorate_library(NAME support_core OWN_HEADERS SOURCES CoreMain.cpp LINKS quorate::support)
 if(MINGW) # optimising the tests would double the time of their build
   target_compile_options(quorate_support_core PUBLIC -O0)
 endif()
 if(QUORATE_WIDGETS)
-  quorate_library(NAME support_gui SOURCES GuiMain.cpp LINKS quorate::support Qt6::Widgets OWN_HEADERS)
+  quorate_library(NAME support_gui OWN_HEADERS SOURCES GuiMain.cpp LINKS quorate::support Qt6::Widgets)
 endif()
 # Tests reuse the precompiled headers of the library that brings their main().
 foreach(target IN ITEMS quorate_support_core quorate_support_gui)
@@ -23,5 +33,11 @@ foreach(target IN ITEMS quorate_support_core quorate_support_gui)
   endif()
 endforeach()
 
-quorate_test(NAME support_unit LABEL unit
-  SOURCES CanaryTest.cpp DataDrivenTest.cpp ModelDumpTest.cpp ProcessTest.cpp WaitTest.cpp)
+quorate_test(NAME support_unit IN foundation_tests LABEL unit
+  SOURCES
+    CanaryTest.cpp
+    DataDrivenTest.cpp
+    ModelDumpTest.cpp
+    ProcessTest.cpp
+    SelectionTest.cpp
+    WaitTest.cpp)

@@ -2,6 +2,7 @@
 #include "tests/support/Environment.h"
 
 #include "core/os/Os.h"
+#include "tests/support/Selection.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -26,6 +27,9 @@ int runAllTests(int argc, char** argv)
 {
     QCoreApplication::setApplicationName(QStringLiteral("quorate-test"));
     ::testing::InitGoogleMock(&argc, argv);
+    if (!selectOwnSuites(QCoreApplication::arguments().first())) {
+        return EXIT_FAILURE;
+    }
     return RUN_ALL_TESTS();
 }
 

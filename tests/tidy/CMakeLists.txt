@@ -1,12 +1,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The house style as a test: `tidy_rules` shows that every rule can fail, `tidy_tree` holds the rules against the tree.
-quorate_library(NAME tidy SOURCES BanRules.cpp FormRules.cpp LayerRules.cpp SourceText.cpp Tidy.cpp TreeRules.cpp Texts.cpp
+quorate_library(NAME tidy
+  SOURCES
+    BanRules.cpp
+    FormRules.cpp
+    LayerRules.cpp
+    SourceText.cpp
+    Texts.cpp
+    Tidy.cpp
+    TreeRules.cpp
   LINKS quorate::domain)
-quorate_test(NAME tidy_rules LABEL tidy SOURCES RulesTest.cpp LINKS quorate::tidy)
-quorate_test(NAME tidy_tree LABEL tidy SOURCES TreeTest.cpp LINKS quorate::tidy)
-quorate_test(NAME tidy_translations LABEL tidy SOURCES TranslationTest.cpp
+quorate_test(NAME tidy_rules IN tidy_tests LABEL tidy SOURCES RulesTest.cpp LINKS quorate::tidy)
+quorate_test(NAME tidy_tree IN tidy_tests LABEL tidy SOURCES TreeTest.cpp LINKS quorate::tidy)
+quorate_test(NAME tidy_translations IN tidy_tests LABEL tidy
+  SOURCES TranslationTest.cpp
   LINKS quorate::tidy quorate::system)
-target_compile_definitions(tidy_translations PRIVATE QUORATE_LUPDATE="${QUORATE_LUPDATE}")
+target_compile_definitions(tidy_tests PRIVATE QUORATE_LUPDATE="${QUORATE_LUPDATE}")
 
 add_test(NAME tidy_field_reference COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/field_reference.py)
 set_tests_properties(tidy_field_reference PROPERTIES LABELS tidy TIMEOUT 60)

@@ -15,8 +15,6 @@ using test::FakeRequest;
 using test::FakeServer;
 using test::waitFor;
 
-const QString kNodes = QStringLiteral("/api/v1/nodes");
-
 QByteArray statusBody(int code, const QByteArray& reason, const QByteArray& message)
 {
     return R"({"kind":"Status","code":)" + QByteArray::number(code) + R"(,"reason":")" + reason

@@ -12,6 +12,7 @@
 
 namespace quorate::platform::kubernetes {
 
+inline const QString kNodes = QStringLiteral("/api/v1/nodes");
 /// A look answers after 2.2 s at the latest; the rest is for slow machines.
 constexpr Millis kLookMax{6000};
 /// No test lasts this long, so what a poll does is independent of the machine's speed.

@@ -11,8 +11,6 @@ namespace {
 using test::FakeRequest;
 using test::FakeServer;
 
-const QString kNodes = QStringLiteral("/api/v1/nodes");
-
 class KubeProxyTest : public KubeFixture {
 protected:
     KubeProxyTest()

@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME ui_activity
-  SOURCES ActivityPane.cpp
+  SOURCES
+    ActivityPane.cpp
+    ActivityPane.h
   LINKS quorate::ui_cluster quorate::ui_common quorate::service Qt6::Widgets)

@@ -1,11 +1,62 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME ui_common
   SOURCES
-    widget/Card.cpp widget/CodeView.cpp dialog/ChoiceDialog.cpp dialog/DialogParts.cpp ErrorText.cpp table/FilterBar.cpp widget/FlowLayout.cpp Format.cpp theme/Glyph.cpp widget/Labels.cpp chart/LaneChart.cpp
-    chart/LanePainter.cpp widget/Lists.cpp widget/Notices.cpp widget/PageScroll.cpp widget/QuorumBanner.cpp chart/QuorumRing.cpp SceneRenderer.cpp table/StateDelegate.cpp
-    chart/StepChart.cpp TabOrder.cpp table/TableColumns.cpp table/TableModel.cpp table/TableProxy.cpp table/TableText.cpp table/TableView.cpp theme/Theme.cpp theme/ThemedWidget.cpp theme/Tokens.cpp
-    dialog/WidgetDialogs.cpp widget/ActionBar.cpp widget/Fold.cpp widget/ProblemCard.cpp
-    ${CMAKE_SOURCE_DIR}/resources/icons/icons.qrc ${CMAKE_SOURCE_DIR}/resources/themes/themes.qrc
+    ${CMAKE_SOURCE_DIR}/resources/icons/icons.qrc
+    ${CMAKE_SOURCE_DIR}/resources/themes/themes.qrc
+    chart/LaneChart.cpp
+    chart/LaneChart.h
+    chart/LanePainter.cpp
+    chart/QuorumRing.cpp
+    chart/QuorumRing.h
+    chart/StepChart.cpp
+    chart/StepChart.h
+    dialog/ChoiceDialog.cpp
+    dialog/DialogParts.cpp
+    dialog/DialogParts.h
+    dialog/WidgetDialogs.cpp
+    ErrorText.cpp
+    Format.cpp
+    SceneRenderer.cpp
+    table/FilterBar.cpp
+    table/FilterBar.h
+    table/StateDelegate.cpp
+    table/StateDelegate.h
+    table/TableColumns.cpp
+    table/TableModel.cpp
+    table/TableModel.h
+    table/TableProxy.cpp
+    table/TableProxy.h
+    table/TableText.cpp
+    table/TableView.cpp
+    table/TableView.h
+    TabOrder.cpp
+    theme/Glyph.cpp
+    theme/Theme.cpp
+    theme/Theme.h
+    theme/ThemedWidget.cpp
+    theme/ThemedWidget.h
+    theme/Tokens.cpp
+    widget/ActionBar.cpp
+    widget/ActionBar.h
+    widget/Card.cpp
+    widget/Card.h
+    widget/CodeView.cpp
+    widget/CodeView.h
+    widget/FlowLayout.cpp
+    widget/Fold.cpp
+    widget/Fold.h
+    widget/Labels.cpp
+    widget/Labels.h
+    widget/Lists.cpp
+    widget/Lists.h
+    widget/Notices.cpp
+    widget/Notices.h
+    widget/PageScroll.cpp
+    widget/PageScroll.h
+    widget/ProblemCard.cpp
+    widget/ProblemCard.h
+    widget/QuorumBanner.cpp
+    widget/QuorumBanner.h
   LINKS quorate::base Qt6::Widgets
   PRIVATE_LINKS Qt6::Svg)
 set_target_properties(quorate_ui_common PROPERTIES AUTORCC ON)

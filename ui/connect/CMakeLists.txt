@@ -1,5 +1,27 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME ui_connect
-  SOURCES CertificateView.cpp ConnectController.cpp ConnectDialog.cpp AccessPage.cpp CommandsPage.cpp HostsPage.cpp PromptDialog.cpp FingerprintPage.cpp
-    FileRow.cpp FoundPage.cpp HostLines.cpp SettingsForm.cpp SourcePage.cpp
+  SOURCES
+    AccessPage.cpp
+    AccessPage.h
+    CertificateView.cpp
+    CertificateView.h
+    CommandsPage.cpp
+    CommandsPage.h
+    ConnectController.cpp
+    ConnectController.h
+    ConnectDialog.cpp
+    ConnectDialog.h
+    FileRow.cpp
+    FingerprintPage.cpp
+    FingerprintPage.h
+    FoundPage.cpp
+    FoundPage.h
+    HostLines.cpp
+    HostsPage.cpp
+    HostsPage.h
+    PromptDialog.cpp
+    SettingsForm.cpp
+    SettingsForm.h
+    SourcePage.cpp
+    SourcePage.h
   LINKS quorate::ui_common quorate::service Qt6::Widgets)

@@ -1,5 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME ui_home
-  SOURCES HappenedChart.cpp HomePage.cpp WelcomePage.cpp
-    HomeDates.cpp HomeFacts.cpp
+  SOURCES
+    HappenedChart.cpp
+    HappenedChart.h
+    HomeDates.cpp
+    HomeFacts.cpp
+    HomePage.cpp
+    HomePage.h
+    WelcomePage.cpp
+    WelcomePage.h
   LINKS quorate::ui_cluster quorate::ui_common quorate::service Qt6::Widgets)

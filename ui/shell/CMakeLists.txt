@@ -10,9 +10,48 @@ file(CONFIGURE OUTPUT guide.qrc @ONLY CONTENT [[<RCC>
 list(TRANSFORM quorate_ui REPLACE "^ui/" "quorate::ui_" OUTPUT_VARIABLE others)
 list(REMOVE_ITEM others quorate::ui_shell)
 quorate_library(NAME ui_shell
-  SOURCES AlertsDialog.cpp CleanupPage.cpp ClusterActions.cpp ClusterHeader.cpp ClusterList.cpp EnvironmentMenu.cpp FileKind.cpp GuideWindow.cpp
-    LanguageMenu.cpp Links.cpp MainWindow.cpp MenuBar.cpp NeedBar.cpp PaneStack.cpp Panes.cpp PracticeMenu.cpp
-    SideDelegate.cpp StatusStrip.cpp Support.cpp TaskDialog.cpp WindowInput.cpp WorkWatch.cpp
+  SOURCES
     ${CMAKE_CURRENT_BINARY_DIR}/guide.qrc
+    AlertsDialog.cpp
+    AlertsDialog.h
+    CleanupPage.cpp
+    CleanupPage.h
+    ClusterActions.cpp
+    ClusterActions.h
+    ClusterHeader.cpp
+    ClusterHeader.h
+    ClusterList.cpp
+    ClusterList.h
+    EnvironmentMenu.cpp
+    EnvironmentMenu.h
+    FileKind.cpp
+    GuideWindow.cpp
+    GuideWindow.h
+    LanguageMenu.cpp
+    LanguageMenu.h
+    Links.cpp
+    Links.h
+    MainWindow.cpp
+    MainWindow.h
+    MenuBar.cpp
+    MenuBar.h
+    NeedBar.cpp
+    NeedBar.h
+    Panes.cpp
+    PaneStack.cpp
+    PaneStack.h
+    PracticeMenu.cpp
+    PracticeMenu.h
+    SideDelegate.cpp
+    SideDelegate.h
+    StatusStrip.cpp
+    StatusStrip.h
+    Support.cpp
+    TaskDialog.cpp
+    TaskDialog.h
+    WindowInput.cpp
+    WindowInput.h
+    WorkWatch.cpp
+    WorkWatch.h
   LINKS quorate::language ${others} quorate::service Qt6::Widgets)
 set_target_properties(quorate_ui_shell PROPERTIES AUTORCC ON)

@@ -1,8 +1,48 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME ui_upgrade
-  SOURCES GuidedStep.cpp MethodChoice.cpp MethodPage.cpp PhaseGroups.cpp PlanPage.cpp RunPage.cpp RunProgress.cpp RunWords.cpp StartPage.cpp
-          UpgradeController.cpp UpgradePane.cpp
-          UpgradeWizard.cpp SaveReport.cpp StepOutput.cpp VendorFilesPage.cpp WizardPages.cpp
-    Lanes.cpp OtherRunPage.cpp AvailabilityStrip.cpp PlanFacts.cpp PreflightMessage.cpp TakeOverDialog.cpp
-    CheckList.cpp OffersCard.cpp PlanDetails.cpp ProgressTable.cpp WizardPackage.cpp
+  SOURCES
+    AvailabilityStrip.cpp
+    AvailabilityStrip.h
+    CheckList.cpp
+    CheckList.h
+    GuidedStep.cpp
+    GuidedStep.h
+    Lanes.cpp
+    MethodChoice.cpp
+    MethodPage.cpp
+    OffersCard.cpp
+    OffersCard.h
+    OtherRunPage.cpp
+    OtherRunPage.h
+    PhaseGroups.cpp
+    PlanDetails.cpp
+    PlanDetails.h
+    PlanFacts.cpp
+    PlanPage.cpp
+    PlanPage.h
+    PreflightMessage.cpp
+    ProgressTable.cpp
+    RunPage.cpp
+    RunPage.h
+    RunProgress.cpp
+    RunProgress.h
+    RunWords.cpp
+    SaveReport.cpp
+    StartPage.cpp
+    StartPage.h
+    StepOutput.cpp
+    StepOutput.h
+    TakeOverDialog.cpp
+    UpgradeController.cpp
+    UpgradeController.h
+    UpgradePane.cpp
+    UpgradePane.h
+    UpgradeWizard.cpp
+    UpgradeWizard.h
+    VendorFilesPage.cpp
+    VendorFilesPage.h
+    WizardPackage.cpp
+    WizardPackage.h
+    WizardPages.cpp
+    WizardPages.h
   LINKS quorate::ui_cluster quorate::ui_common quorate::service Qt6::Widgets)

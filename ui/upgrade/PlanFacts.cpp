@@ -17,33 +17,31 @@
 namespace quorate::ui {
 namespace {
 
-using Row = StepRow;
-
-Column<Row> numberColumn()
+Column<StepRow> numberColumn()
 {
     return {.info = {.id = QStringLiteral("number"), .title = QStringLiteral("#"), .numeric = true},
-            .text = [](const Row& row) { return QString::number(row.number); },
-            .sortValue = [](const Row& row) { return QVariant(row.number); }};
+            .text = [](const StepRow& row) { return QString::number(row.number); },
+            .sortValue = [](const StepRow& row) { return QVariant(row.number); }};
 }
 
-Column<Row> titleColumn()
+Column<StepRow> titleColumn()
 {
     return {.info = {.id = QStringLiteral("step"), .title = QObject::tr("Step"), .stretch = true},
-            .text = [](const Row& row) { return row.title; },
-            .toolTip = [](const Row& row) { return row.title; }};
+            .text = [](const StepRow& row) { return row.title; },
+            .toolTip = [](const StepRow& row) { return row.title; }};
 }
 
-Column<Row> nodeColumn()
+Column<StepRow> nodeColumn()
 {
     return {.info = {.id = QStringLiteral("node"), .title = QObject::tr("Node")},
-            .text = [](const Row& row) { return row.node; }};
+            .text = [](const StepRow& row) { return row.node; }};
 }
 
-Column<Row> waitingColumn(const QString& title)
+Column<StepRow> waitingColumn(const QString& title)
 {
     return {.info = {.id = QStringLiteral("waiting"), .title = title, .stretch = true},
-            .text = [](const Row& row) { return row.waitingFor; },
-            .toolTip = [](const Row& row) { return row.waitingFor; }};
+            .text = [](const StepRow& row) { return row.waitingFor; },
+            .toolTip = [](const StepRow& row) { return row.waitingFor; }};
 }
 
 template <typename Get>
@@ -243,53 +241,54 @@ std::vector<StepRow> stepRows(const run::RunView& view, TimePoint now)
 
 SnapshotTableModel<StepRow>* makePlanTableModel(QObject* parent)
 {
-    std::vector<Column<Row>> columns{numberColumn(), titleColumn(), nodeColumn()};
+    std::vector<Column<StepRow>> columns{numberColumn(), titleColumn(), nodeColumn()};
     columns.push_back({.info = {.id = QStringLiteral("effect"), .title = QObject::tr("Impact")},
-                       .text = [](const Row& row) { return row.state.word; },
-                       .tone = [](const Row& row) { return row.state.tone; },
-                       .glyph = [](const Row& row) { return row.state.glyph; }});
+                       .text = [](const StepRow& row) { return row.state.word; },
+                       .tone = [](const StepRow& row) { return row.state.tone; },
+                       .glyph = [](const StepRow& row) { return row.state.glyph; }});
     columns.push_back(waitingColumn(QObject::tr("Waits for")));
     columns.push_back(
         {.info = {.id = QStringLiteral("expected"),
                   .title = QObject::tr("Duration"),
                   .numeric = true},
          .text =
-             [](const Row& row) {
+             [](const StepRow& row) {
                  return row.expected.count() > 0 ? durationText(row.expected) : QString();
              },
-         .sortValue = [](const Row& row) { return QVariant(qint64(row.expected.count())); }});
-    return new SnapshotTableModel<Row>(
-        std::move(columns), [](const Row& row) { return row.id; }, parent);
+         .sortValue = [](const StepRow& row) { return QVariant(qint64(row.expected.count())); }});
+    return new SnapshotTableModel<StepRow>(
+        std::move(columns), [](const StepRow& row) { return row.id; }, parent);
 }
 
 SnapshotTableModel<StepRow>* makeRunTableModel(QObject* parent)
 {
-    std::vector<Column<Row>> columns{numberColumn(), titleColumn(), nodeColumn()};
+    std::vector<Column<StepRow>> columns{numberColumn(), titleColumn(), nodeColumn()};
     columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("Status")},
-                       .text = [](const Row& row) { return row.state.word; },
-                       .tone = [](const Row& row) { return row.state.tone; },
-                       .glyph = [](const Row& row) { return row.state.glyph; }});
+                       .text = [](const StepRow& row) { return row.state.word; },
+                       .tone = [](const StepRow& row) { return row.state.tone; },
+                       .glyph = [](const StepRow& row) { return row.state.glyph; }});
     columns.push_back(waitingColumn(QObject::tr("Details")));
     columns.back().info.spare = 1; // the names of the steps need the room more
-    columns.push_back(
-        {.info = {.id = QStringLiteral("since"),
-                  .title = QObject::tr("Started"),
-                  .numeric = true,
-                  .shownAtFirst = false},
-         .text =
-             [](const Row& row) { return row.since ? clockSecondsText(*row.since) : QString(); },
-         .sortValue = [](const Row& row) { return sortTime(row.since); }});
+    columns.push_back({.info = {.id = QStringLiteral("since"),
+                                .title = QObject::tr("Started"),
+                                .numeric = true,
+                                .shownAtFirst = false},
+                       .text =
+                           [](const StepRow& row) {
+                               return row.since ? clockSecondsText(*row.since) : QString();
+                           },
+                       .sortValue = [](const StepRow& row) { return sortTime(row.since); }});
     columns.push_back({.info = {.id = QStringLiteral("limit"),
                                 .title = QObject::tr("Timeout"),
                                 .numeric = true,
                                 .shownAtFirst = false},
                        .text =
-                           [](const Row& row) {
+                           [](const StepRow& row) {
                                return row.limitAt ? clockSecondsText(*row.limitAt) : QString();
                            },
-                       .sortValue = [](const Row& row) { return sortTime(row.limitAt); }});
-    return new SnapshotTableModel<Row>(
-        std::move(columns), [](const Row& row) { return row.id; }, parent);
+                       .sortValue = [](const StepRow& row) { return sortTime(row.limitAt); }});
+    return new SnapshotTableModel<StepRow>(
+        std::move(columns), [](const StepRow& row) { return row.id; }, parent);
 }
 
 std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& results,

@@ -44,7 +44,7 @@ void show(const EvidenceVerdict& verdict)
     printHead(verdict.sentence());
 }
 
-int exitCodeOf(Standing standing)
+int evidenceExitCode(Standing standing)
 {
     switch (standing) {
     case Standing::Intact: return kDone;
@@ -68,7 +68,7 @@ void verifyEvidence(Session& session)
     } else {
         show(*verdict);
     }
-    session.end(exitCodeOf(verdict->standing()));
+    session.end(evidenceExitCode(verdict->standing()));
 }
 
 } // namespace

@@ -21,7 +21,7 @@ namespace quorate::ctl {
 namespace {
 
 /// Scripts rely on these codes, so they do not depend on the order of quorum::ClusterState.
-int exitCodeOf(const quorum::Assessment& assessment)
+int statusExitCode(const quorum::Assessment& assessment)
 {
     switch (overallState(assessment)) {
     case quorum::ClusterState::Quorate: return 0;
@@ -243,7 +243,7 @@ void watch(Session& session, service::ClusterService& cluster,
                      });
     auto* interrupts = new Signals(&session);
     QObject::connect(interrupts, &Signals::interrupted, &session, [&session, &cluster] {
-        session.end(exitCodeOf(cluster.status()->assessment));
+        session.end(statusExitCode(cluster.status()->assessment));
     });
 }
 
@@ -256,7 +256,7 @@ void showStatus(Session& session)
                 if (session.arguments().has("--watch") && !hasOutputFailed()) {
                     watch(session, cluster, *status);
                 } else {
-                    session.end(exitCodeOf(status->assessment));
+                    session.end(statusExitCode(status->assessment));
                 }
             };
             // In an outage, the verdict must not wait for nodes that do not respond.

@@ -115,7 +115,7 @@ void printMatrix(const TrustMembers& members, const std::vector<TrustCell>& cell
 
 /// Returns 1 if a pair is missing, misnamed or expires within --days, or 3 if any is unknown
 /// or there is none.
-int exitCodeOf(const std::vector<TrustCell>& cells, std::optional<int> days, TimePoint now)
+int trustExitCode(const std::vector<TrustCell>& cells, std::optional<int> days, TimePoint now)
 {
     const TimePoint limit = now + std::chrono::days(days.value_or(0));
     const auto isBad = [limit](const TrustCell& cell) {
@@ -160,7 +160,7 @@ void show(const Arguments& arguments, TrustMembers members, TimePoint now)
     } else {
         printMatrix(members, cells);
     }
-    QCoreApplication::exit(exitCodeOf(cells, *days, now));
+    QCoreApplication::exit(trustExitCode(cells, *days, now));
 }
 
 void startTrustCommand(const Arguments& arguments, TimePoint now)

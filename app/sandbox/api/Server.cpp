@@ -17,7 +17,7 @@ constexpr time_t kReadSeconds = 30;
 constexpr time_t kKeepAliveSeconds = 60;
 constexpr size_t kRequestsPerConnection = 1'000'000;
 // Only a sanity limit; handlers enforce their own.
-constexpr size_t kBodyMax = size_t{64} << 30;
+constexpr size_t kPayloadMax = size_t{64} << 30;
 
 /// The connection this thread serves. cpp-httplib hands a connection to one thread for its whole
 /// life.
@@ -93,7 +93,7 @@ Server::Server(Identity identity, Faults faults)
     m_http->set_write_timeout(kReadSeconds);
     m_http->set_keep_alive_timeout(kKeepAliveSeconds);
     m_http->set_keep_alive_max_count(kRequestsPerConnection);
-    m_http->set_payload_max_length(kBodyMax);
+    m_http->set_payload_max_length(kPayloadMax);
     m_http->set_socket_options(
         [](socket_t socket) { // not SO_REUSEPORT: two nodes on one port would share connections
             const int yes = 1;

@@ -4,7 +4,7 @@
 namespace quorate::service {
 namespace {
 
-constexpr Millis kLookEvery = std::chrono::minutes(1);
+constexpr Millis kPoolsEvery = std::chrono::minutes(1);
 constexpr int kNearlyFullPercent = 80;
 const QString kFull = QStringLiteral("/full");
 
@@ -43,7 +43,7 @@ PoolWatch::PoolWatch(ClusterRegistry& clusters, QObject* parent)
     , m_clusters(clusters)
 {
     connect(&m_timer, &QTimer::timeout, this, &PoolWatch::look);
-    m_timer.start(kLookEvery);
+    m_timer.start(kPoolsEvery);
 }
 
 std::vector<Need> PoolWatch::needs(const ClusterId& cluster) const

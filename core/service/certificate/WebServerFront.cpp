@@ -227,7 +227,7 @@ Async<WebServerFront> lookAtWebServer(ClusterService& cluster, const QString& ad
 
 Async<procedure::CheckResult> checkPublicAddress(ClusterService& cluster, const QString& address)
 {
-    using Sites = std::vector<platform::CertificateSite>;
+    using FrontSites = std::vector<platform::CertificateSite>;
     const bool isName = !address.contains(u'/');
     const auto origin = originOf(isName ? QString(QLatin1String("https://") + address) : address);
     if (!origin) {
@@ -235,8 +235,8 @@ Async<procedure::CheckResult> checkPublicAddress(ClusterService& cluster, const 
     }
     const auto offered = cluster.platform().offered<platform::Certificates>();
     return andThen(
-        offered ? (*offered)->certificateSites({}) : ready<Sites>(Sites()),
-        [isName, url = QUrl(*origin)](Sites sites) mutable {
+        offered ? (*offered)->certificateSites({}) : ready<FrontSites>(FrontSites()),
+        [isName, url = QUrl(*origin)](FrontSites sites) mutable {
             std::erase_if(sites, [](const auto& site) { return site.endpoint.host.isEmpty(); });
             QStringList own;
             for (const platform::CertificateSite& site : sites) {

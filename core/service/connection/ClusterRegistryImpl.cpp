@@ -17,7 +17,7 @@
 namespace quorate::service {
 namespace {
 
-QString hostPortOf(const ClusterFileNode& node)
+QString nodeHostPort(const ClusterFileNode& node)
 {
     return net::hostPortText(node.address.host(), node.address.port(443));
 }
@@ -450,10 +450,10 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
 Result<void> ClusterRegistryImpl::removePinsOf(const store::ClusterProfile& profile)
 {
     for (const ClusterFileNode& node : profile.file.nodes) {
-        const QString hostPort = hostPortOf(node);
+        const QString hostPort = nodeHostPort(node);
         const bool shared =
             std::ranges::any_of(m_profiles, [&hostPort](const store::ClusterProfile& other) {
-                return std::ranges::find(other.file.nodes, hostPort, hostPortOf)
+                return std::ranges::find(other.file.nodes, hostPort, nodeHostPort)
                        != other.file.nodes.end();
             });
         if (shared) {

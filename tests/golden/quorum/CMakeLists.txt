@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-quorate_test(NAME quorum_golden LABEL golden
-  SOURCES QuorumGoldenTest.cpp SnapshotScript.cpp
+quorate_test(NAME quorum_golden IN simulation_tests LABEL golden
+  SOURCES
+    QuorumGoldenTest.cpp
+    SnapshotScript.cpp
   LINKS quorate::quorum)

@@ -1,23 +1,38 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The command line as its users meet it: the real program against the real practice cluster.
-quorate_library(NAME ctl_driver SOURCES Ctl.cpp LINKS quorate::practice quorate::schema_check OWN_HEADERS)
-quorate_test(NAME ctl_integration LABEL integration TIMEOUT 1200
-  SOURCES CmTest.cpp ConnectTest.cpp FaultTest.cpp GateTest.cpp HostsTest.cpp KubeconfigTest.cpp MemberTest.cpp OutputTest.cpp PackageTest.cpp ProductTest.cpp ReplicationTest.cpp RunTest.cpp SameNameTest.cpp StatusTest.cpp TasksTest.cpp UpdatesTest.cpp UpgradeTest.cpp
+quorate_library(NAME ctl_driver OWN_HEADERS SOURCES Ctl.cpp LINKS quorate::practice quorate::schema_check)
+quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 2 TIMEOUT 1200
+  SOURCES
+    CmTest.cpp
+    ConnectTest.cpp
+    FaultTest.cpp
+    GateTest.cpp
+    HostsTest.cpp
+    KubeconfigTest.cpp
+    MemberTest.cpp
+    OutputTest.cpp
+    PackageTest.cpp
+    ProductTest.cpp
+    ReplicationTest.cpp
+    RunTest.cpp
+    SameNameTest.cpp
+    StatusTest.cpp
+    TasksTest.cpp
+    UpdatesTest.cpp
+    UpgradeTest.cpp
   LINKS quorate::ctl_driver quorate::report quorate::service quorate::transport_support Qt6::Sql
-  PROGRAMS quorate-sandbox quoratectl
-  SHARDS 2)
+  PROGRAMS quorate-sandbox quoratectl)
 quorate_rare_cases(ctl_integration
   CtlCm.goesOneMinor* CtlFault.aFailedVerification* CtlMember.TheSpare* CtlProduct.BehindAWebServer* CtlReplication.AnUpgrade* CtlRun.ctrlC*)
 # Mostly waiting for limits: two shards, so that ctest overlaps them.
-quorate_test(NAME ctl_fault_matrix LABEL integration TIMEOUT 1500
+quorate_test(NAME ctl_fault_matrix IN integration_tests LABEL integration SHARDS 2 TIMEOUT 1500
   SOURCES FaultMatrixTest.cpp
   LINKS quorate::ctl_driver
-  PROGRAMS quorate-sandbox quoratectl
-  SHARDS 2)
+  PROGRAMS quorate-sandbox quoratectl)
 # The daily faults: a node that cannot be asked, a failed operation, a node that stays away and a harmless fault.
 quorate_rare_cases(ctl_fault_matrix */hang */garbage */http500 */returnsold */verifyfails */slow)
 if(LINUX)
-  quorate_test(NAME ctl_workstation LABEL integration
+  quorate_test(NAME ctl_workstation IN integration_tests LABEL integration
     SOURCES WorkstationTest.cpp
     LINKS quorate::ctl_driver quorate::power Qt6::DBus
     PROGRAMS quorate-sandbox quoratectl)

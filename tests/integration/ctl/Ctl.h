@@ -11,6 +11,7 @@ namespace quorate::ctltest {
 
 using sandboxtest::PracticeCluster;
 
+constexpr const char* kInstall = "Install the package"; ///< the title of a step
 constexpr int kSpeed = 3000; ///< of a practice cluster whose whole upgrade a test waits for
 
 /// What one call of quoratectl said.

@@ -27,7 +27,6 @@ constexpr Millis kRefusalLimit = Seconds(60);
 constexpr Millis kHarmlessPatience = Seconds(2); ///< how long a run crawls before it is cured
 constexpr int kCommandsMax = 4; ///< to go on after one fault: one, and what its cure needs
 
-constexpr const char* kInstall = "Install the package";
 constexpr const char* kRestart = "Restart the node";
 constexpr const char* kChecks = "Check the cluster";
 

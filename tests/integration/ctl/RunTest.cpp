@@ -16,8 +16,6 @@ namespace quorate::ctltest {
 
 namespace {
 
-constexpr const char* kInstall = "Install the package";
-
 QString textOf(const QJsonObject& object, const char* field)
 {
     return object.value(QLatin1String(field)).toString();

@@ -23,8 +23,6 @@ constexpr int kLooksMin = 10; ///< at a server that is too busy
 constexpr int kLooksMax = 60;
 const QString kNodes = QStringLiteral("/api/v1/nodes");
 
-bool isWhole(const Assessment& a) { return a.ready == 3 && a.state == ClusterState::Quorate; }
-
 class Disturbance : public ThreeNodes {
 protected:
     [[nodiscard]] bool isApiReady(int node) const

@@ -61,5 +61,9 @@ private:
 };
 
 [[nodiscard]] NodeId nodeId(int number);
+[[nodiscard]] inline bool isWhole(const quorum::Assessment& seen)
+{
+    return seen.ready == 3 && seen.state == quorum::ClusterState::Quorate;
+}
 
 } // namespace quorate::platform::kubernetes

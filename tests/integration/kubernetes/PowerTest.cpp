@@ -12,8 +12,6 @@ using quorum::Assessment;
 using quorum::ClusterState;
 using quorum::VoterReason;
 
-bool isWhole(const Assessment& a) { return a.ready == 3 && a.state == ClusterState::Quorate; }
-
 /// Had the second node been etcd's leader, this holds only after an election.
 bool isOnlySecondDown(const Assessment& a)
 {

@@ -11,7 +11,7 @@ namespace {
 
 using labtest::LabProcess;
 
-QString text(const char* latin1) { return QString::fromLatin1(latin1); }
+using test::text;
 
 class LabSettings : public LabPlatform {
 protected:

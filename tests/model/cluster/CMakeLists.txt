@@ -1,4 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-quorate_test(NAME cluster_model LABEL model GUI
-  SOURCES HeadlineTest.cpp NodeRowsTest.cpp NodeTableTest.cpp OverviewFactsTest.cpp TimelineTest.cpp
+quorate_test(NAME cluster_model IN pane_tests LABEL model GUI
+  SOURCES
+    HeadlineTest.cpp
+    NodeRowsTest.cpp
+    NodeTableTest.cpp
+    OverviewFactsTest.cpp
+    TimelineTest.cpp
   LINKS quorate::ui_cluster quorate::fixtures Qt6::Test)

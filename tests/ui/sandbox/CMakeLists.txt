@@ -1,7 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The real window on the real practice cluster: real processes, real requests, a store on disk.
 quorate_test(NAME ui_sandbox LABEL integration GUI TIMEOUT 900
-  SOURCES ConnectTest.cpp GateTest.cpp KillTest.cpp LiveWindow.cpp TruthTest.cpp UpgradeTest.cpp
+  SOURCES
+    ConnectTest.cpp
+    GateTest.cpp
+    KillTest.cpp
+    LiveWindow.cpp
+    TruthTest.cpp
+    UpgradeTest.cpp
   LINKS quorate::ui_shell quorate::service quorate::ctl_driver
   PROGRAMS quorate quorate-sandbox)
 quorate_rare_cases(ui_sandbox KilledProgram.*)

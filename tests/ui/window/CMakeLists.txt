@@ -1,7 +1,36 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_test(NAME ui_window LABEL ui GUI SHARDS 2 TIMEOUT 600
-  SOURCES ActivityTest.cpp AlertsTest.cpp ByKeyboardTest.cpp ConnectTest.cpp DiscoverTest.cpp EnvironmentTest.cpp GateRefusalTest.cpp HomeTest.cpp KeyboardTest.cpp KubeconfigTest.cpp KubernetesTest.cpp LanguageTest.cpp
-    MaintenanceWizardTest.cpp MembersTest.cpp NodeChoiceTest.cpp OtherRunTest.cpp PanesTest.cpp ProgramTest.cpp RunPageTest.cpp ServicesTest.cpp WizardTest.cpp
-    ProductsTest.cpp RestoreTest.cpp RollbackTest.cpp RunRecoveryTest.cpp SavedPlanTest.cpp ShellTest.cpp SshHostsTest.cpp SupportTest.cpp TasksTest.cpp UpdatesTest.cpp
+  SOURCES
+    ActivityTest.cpp
+    AlertsTest.cpp
+    ByKeyboardTest.cpp
+    ConnectTest.cpp
+    DiscoverTest.cpp
+    EnvironmentTest.cpp
+    GateRefusalTest.cpp
+    HomeTest.cpp
+    KeyboardTest.cpp
+    KubeconfigTest.cpp
+    KubernetesTest.cpp
+    LanguageTest.cpp
+    MaintenanceWizardTest.cpp
+    MembersTest.cpp
+    NodeChoiceTest.cpp
+    OtherRunTest.cpp
+    PanesTest.cpp
+    ProductsTest.cpp
+    ProgramTest.cpp
+    RestoreTest.cpp
+    RollbackTest.cpp
+    RunPageTest.cpp
+    RunRecoveryTest.cpp
+    SavedPlanTest.cpp
+    ServicesTest.cpp
+    ShellTest.cpp
+    SshHostsTest.cpp
+    SupportTest.cpp
+    TasksTest.cpp
+    UpdatesTest.cpp
+    WizardTest.cpp
   LINKS quorate::program quorate::ui_shell quorate::fixtures quorate::transport_support Qt6::Test
   PROGRAMS quorate-helper)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-quorate_test(NAME kubernetes_unit LABEL unit
+quorate_test(NAME kubernetes_unit IN platform_tests LABEL unit
   SOURCES
     ByHandTest.cpp
     ControlPlaneTest.cpp
@@ -15,15 +15,15 @@ quorate_test(NAME kubernetes_unit LABEL unit
     TlsSecretTest.cpp
     WorkloadsTest.cpp
   LINKS quorate::platform_kubernetes quorate::quorum)
-quorate_test(NAME kubeconfig_unit LABEL unit
+quorate_test(NAME kubeconfig_unit IN platform_tests LABEL unit
   SOURCES
+    ../procedure/TypedYamlTest.cpp
     EtcdSealTest.cpp
     ExecPluginTest.cpp
+    KubeconfigMistakesTest.cpp
+    KubeconfigTest.cpp
     KubeCredentialsTest.cpp
     KubeSealTest.cpp
     KubeStatusTest.cpp
-    KubeconfigMistakesTest.cpp
-    KubeconfigTest.cpp
     NamesTest.cpp
-    ../procedure/TypedYamlTest.cpp
   LINKS quorate::platform_kubernetes quorate::procedure quorate::transport_support)

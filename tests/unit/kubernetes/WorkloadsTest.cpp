@@ -144,7 +144,6 @@ TEST(KubeWorkload, BudgetsAreNamedWhenTheyBlock)
 
 TEST(KubeWorkload, ARolloutIsFollowedToItsEnd)
 {
-    using State = Rollout::State;
     const char spec[] = R"({"replicas":3})";
     const auto deployment = [&](const char* status) {
         return rolloutOf(workload("deployment", spec, status));
@@ -153,12 +152,12 @@ TEST(KubeWorkload, ARolloutIsFollowedToItsEnd)
         deployment(
             R"({"observedGeneration":1,"replicas":3,"updatedReplicas":3,"availableReplicas":3})")
             .state,
-        State::Running); // not taken note of yet
+        Rollout::State::Running); // not taken note of yet
     EXPECT_EQ(
         deployment(
             R"({"observedGeneration":2,"replicas":3,"updatedReplicas":1,"availableReplicas":3})")
             .state,
-        State::Running);
+        Rollout::State::Running);
     EXPECT_EQ(
         deployment(
             R"({"observedGeneration":2,"replicas":4,"updatedReplicas":3,"availableReplicas":3})")
@@ -173,23 +172,23 @@ TEST(KubeWorkload, ARolloutIsFollowedToItsEnd)
         deployment(
             R"({"observedGeneration":2,"replicas":3,"updatedReplicas":3,"availableReplicas":3})")
             .state,
-        State::Done);
+        Rollout::State::Done);
     EXPECT_EQ(deployment(R"({"observedGeneration":2,"replicas":4,"updatedReplicas":1,"conditions":[
         {"type":"Progressing","status":"False","reason":"ProgressDeadlineExceeded"}]})")
                   .state,
-              State::Failed);
+              Rollout::State::Failed);
 
     EXPECT_EQ(
         rolloutOf(workload("statefulset",
                            R"({"replicas":3,"updateStrategy":{"rollingUpdate":{"partition":2}}})",
                            R"({"observedGeneration":2,"updatedReplicas":1,"readyReplicas":3})"))
             .state,
-        State::Done);
+        Rollout::State::Done);
     EXPECT_EQ(
         rolloutOf(workload("daemonset", "{}", R"({"observedGeneration":2,"desiredNumberScheduled":3,
         "currentNumberScheduled":3,"updatedNumberScheduled":2,"numberAvailable":3})"))
             .state,
-        State::Running);
+        Rollout::State::Running);
     EXPECT_FALSE(decodeWorkload(text("job"), json(kPod)));
 
     EXPECT_TRUE(redeployRefusal(workload("deployment", R"({"paused":true})", "{}")));

@@ -1,5 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-quorate_test(NAME procedure_unit LABEL unit
-  SOURCES ChecksTest.cpp LoaderTest.cpp PlanGoldenTest.cpp ParametersTest.cpp PlanCurrentTest.cpp PlannerTest.cpp Samples.cpp
-    OutageSamples.cpp OutageTest.cpp StepEffectsTest.cpp SystemActionsTest.cpp
+quorate_test(NAME procedure_unit IN engine_tests LABEL unit
+  SOURCES
+    ChecksTest.cpp
+    LoaderTest.cpp
+    OutageSamples.cpp
+    OutageTest.cpp
+    ParametersTest.cpp
+    PlanCurrentTest.cpp
+    PlanGoldenTest.cpp
+    PlannerTest.cpp
+    Samples.cpp
+    StepEffectsTest.cpp
+    SystemActionsTest.cpp
   LINKS quorate::procedure quorate::schema_check)

@@ -11,9 +11,6 @@ namespace {
 
 using procedure::Plan;
 
-const Version kOld{14, 1, 0};
-const Version kNew{14, 2, 0};
-
 class CurrentPlan : public testing::Test {
 protected:
     void SetUp() override

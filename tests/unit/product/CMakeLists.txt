@@ -1,4 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-quorate_test(NAME product_unit LABEL unit
-  SOURCES ActivationTest.cpp ParityTest.cpp PropertiesTest.cpp VersionOffersTest.cpp
+quorate_test(NAME product_unit IN foundation_tests LABEL unit
+  SOURCES
+    ActivationTest.cpp
+    ParityTest.cpp
+    PropertiesTest.cpp
+    VersionOffersTest.cpp
   LINKS quorate::product)

@@ -8,13 +8,13 @@
 namespace quorate::test {
 namespace {
 
-const Version kOld{14, 1, 0, 0};
-const Version kNew{14, 2, 0, 0};
+const Version kRunFrom{14, 1, 0, 0};
+const Version kRunTo{14, 2, 0, 0};
 
 procedure::Plan samplePlan()
 {
-    ClusterSnapshot snapshot = sampleSnapshot(SystemKind::Mss, 3, kOld);
-    const Package package = samplePackage(SystemKind::Mss, kOld, kNew);
+    ClusterSnapshot snapshot = sampleSnapshot(SystemKind::Mss, 3, kRunFrom);
+    const Package package = samplePackage(SystemKind::Mss, kRunFrom, kRunTo);
     stageEverywhere(snapshot, package);
     auto plan = procedure::makePlan(shippedProcedure(QStringLiteral("mss-appliance")), snapshot,
                                     package, sampleOptions());

@@ -412,7 +412,7 @@ void reword(Replayed& run)
     }
 }
 
-TEST(Rewording, PagesOfReleasesNeedNoSentenceOfTheEngine)
+TEST(RewordedEvidence, PagesOfReleasesNeedNoSentenceOfTheEngine)
 {
     for (const char* name : kReleased) {
         Entries entries = releasedEntries(name);
@@ -434,7 +434,7 @@ TEST(Rewording, PagesOfReleasesNeedNoSentenceOfTheEngine)
     }
 }
 
-TEST(Rewording, EvidenceOfTheSameVersionInOtherWordsIsIntactButItsWordsAreNotVouchedFor)
+TEST(RewordedEvidence, EvidenceOfTheSameVersionInOtherWordsIsIntactButItsWordsAreNotVouchedFor)
 {
     const test::SampleRun sample = test::faultyRun(simulate::FaultKind::ReturnsOld);
     EvidenceInput input = test::sampleEvidence();

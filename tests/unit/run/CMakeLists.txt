@@ -1,5 +1,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-quorate_test(NAME run_unit LABEL unit
-  SOURCES JobsTest.cpp LeftOutTest.cpp MachineGateTest.cpp MachineTest.cpp ReplayTest.cpp RetryTest.cpp RunPlans.cpp TakeUpTest.cpp TraceTest.cpp ViewTest.cpp
-    CheckpointTest.cpp GuidedTest.cpp SafeguardsTest.cpp ScheduleTest.cpp PhasesTest.cpp ../procedure/OutageSamples.cpp
+quorate_test(NAME run_unit IN engine_tests LABEL unit
+  SOURCES
+    ../procedure/OutageSamples.cpp
+    CheckpointTest.cpp
+    GuidedTest.cpp
+    JobsTest.cpp
+    LeftOutTest.cpp
+    MachineGateTest.cpp
+    MachineTest.cpp
+    PhasesTest.cpp
+    ReplayTest.cpp
+    RetryTest.cpp
+    RunPlans.cpp
+    SafeguardsTest.cpp
+    ScheduleTest.cpp
+    TakeUpTest.cpp
+    TraceTest.cpp
+    ViewTest.cpp
   LINKS quorate::run)

@@ -11,7 +11,7 @@
 namespace quorate::systems {
 namespace {
 
-constexpr const char* kQueue = R"yaml(format: 2
+constexpr const char* kLibraryQueue = R"yaml(format: 2
 id: queue
 title: Queue
 service: queued
@@ -24,7 +24,8 @@ actions:
 
 Definition queueWith(const QByteArray& functions, const QByteArray& script)
 {
-    return parseDefinition(QByteArray(kQueue).replace("SCRIPT", script), {}, functions).value();
+    return parseDefinition(QByteArray(kLibraryQueue).replace("SCRIPT", script), {}, functions)
+        .value();
 }
 
 /// What the script prints when a shell runs it, as it does on a host.

@@ -28,7 +28,7 @@ Text mustBe(Kind kind)
 }
 
 /// The booleans of YAML 1.1, as Go's parser accepts them.
-std::optional<bool> truthOf(const Node& node)
+std::optional<bool> yamlTruth(const Node& node)
 {
     const QString word = node.text.toLower();
     if (node.quoted) {
@@ -50,7 +50,7 @@ QJsonValue toJson(const Node& node)
     switch (node.kind) {
     case Kind::Null: return QJsonValue(QJsonValue::Null);
     case Kind::Scalar: {
-        if (const auto truth = truthOf(node)) {
+        if (const auto truth = yamlTruth(node)) {
             return *truth;
         }
         bool isNumber = false;
@@ -244,7 +244,7 @@ bool KubeconfigReader::flag(const Node& map, const QString& key, const QString& 
     if (value == nullptr) {
         return false;
     }
-    const auto truth = truthOf(*value);
+    const auto truth = yamlTruth(*value);
     if (!truth) {
         reject(*value, dotted(path, key),
                Text::tr("must be true or false, without quotation marks"));
