@@ -6,10 +6,8 @@ new_files.py scripts                     run ShellCheck, ruff and mypy on them
 new_files.py tidy BUILD [--deep|FILE…]   run clang-tidy on those that the change can affect, on all, or on the given files
 new_files.py compile BUILD               check with g++ the product sources that the change can affect
 new_files.py warnings LOG                fail if the build log has a compiler warning about one of them
-new_files.py changed                     list the files of the change
-new_files.py passed                      record that CI has passed on this commit
 
-The change is what differs from the last commit that passed CI on this machine, or else from the latest release.
+change.py says what the change is.
 """
 import functools
 import hashlib
@@ -24,27 +22,15 @@ import tempfile
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from typing import NamedTuple
+
+from change import CACHE, ROOT, affected, differing, inputs_of, output
 
 BASE = "63e04a1"
-RELEASE = "d7009745"
-ROOT = Path(__file__).resolve().parent.parent
-CACHE = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "quorate-tidy"
-PASSED = CACHE / "passed"
 BATCH_SIZE = 24
 OTHER_SYSTEMS = {f"core/os/Windows{part}.cpp" for part in ("", "Console", "Files", "Power", "Roots")}
 OTHER_SYSTEMS |= {f"tests/installer/{name}.cpp" for name in ("ConsoleProbe", "StandInSsh", "WindowsTest")}
 OTHER_SYSTEMS.add("core/os/NativeRoots.cpp")
-
-
-def output(*command: str) -> str:
-    return subprocess.run(command, cwd=ROOT, check=True, stdout=subprocess.PIPE, text=True).stdout
-
-
-def differing(*options: str) -> list[str]:
-    if output("git", "rev-parse", "--is-shallow-repository").strip() == "true":
-        output("git", "fetch", "--unshallow")
-    tracked = output("git", "diff", "--name-only", *options)
-    return sorted((tracked + output("git", "ls-files", "--others", "--exclude-standard")).splitlines())
 
 
 @functools.cache
@@ -52,46 +38,19 @@ def new_files(*endings: str) -> list[str]:
     return [name for name in differing("--diff-filter=A", "-M30%", "-l0", BASE) if name.endswith(endings)]
 
 
-def changed() -> list[str]:
-    last = PASSED.read_text().strip() if PASSED.exists() else RELEASE
-    known = subprocess.run(["git", "merge-base", "--is-ancestor", last, "HEAD"], cwd=ROOT, check=False, capture_output=True)
-    return differing("--no-renames", last if known.returncode == 0 else RELEASE)
+class Compilation(NamedTuple):
+    target: str
+    flags: list[str]
 
 
-def record_pass() -> None:
-    if not differing("HEAD"):
-        CACHE.mkdir(parents=True, exist_ok=True)
-        PASSED.write_text(output("git", "rev-parse", "HEAD"))
-
-
-def compile_flags(build: Path) -> dict[str, list[str]]:
-    """The compiler's options for each source, from the first target that compiles it."""
-    flags: dict[str, list[str]] = {}
+def compilations(build: Path) -> dict[str, Compilation]:
+    """How each source is compiled by the first target that has it."""
+    found: dict[str, Compilation] = {}
     for entry in json.loads((build / "compile_commands.json").read_text()):
         words = shlex.split(entry["command"])
-        flags.setdefault(os.path.relpath(entry["file"], ROOT), words[1 : words.index("-o")])
-    return flags
-
-
-@functools.cache
-def includes_of(name: str) -> list[str]:
-    return [each for each in re.findall(r'#include "([^"]+)"', (ROOT / name).read_text()) if (ROOT / each).exists()]
-
-
-@functools.cache
-def inputs_of(name: str) -> list[str]:
-    """The file and the headers of this project that it includes. They are always named from the root."""
-    found = [name]
-    for each in found:
-        found += [header for header in includes_of(each) if header not in found]
-    return sorted(found)
-
-
-def affected(names: list[str]) -> list[str]:
-    change = set(changed())
-    if any(each in (".clang-tidy", ".ci/new_files.py", "CMakePresets.json") or each.startswith("cmake/") for each in change):
-        return names
-    return [name for name in names if change.intersection(inputs_of(name))]
+        end = words.index("-o")
+        found.setdefault(os.path.relpath(entry["file"], ROOT), Compilation(words[end + 1].split(".dir/")[0], words[1:end]))
+    return found
 
 
 def run(command: list[str]) -> tuple[bool, str]:
@@ -99,12 +58,12 @@ def run(command: list[str]) -> tuple[bool, str]:
     return result.returncode == 0, result.stdout
 
 
-def check_in_batches(tool: str, flags: dict[str, list[str]], check: Callable[[list[str]], str]) -> bool:
+def check_in_batches(tool: str, sources: dict[str, Compilation], check: Callable[[list[str]], str]) -> bool:
     """`check` returns its findings. The sources of a target are checked together, because two thirds of the time go into Qt's
     headers. A pass is remembered by the content of all inputs."""
 
     def record_of(name: str) -> Path:
-        key = hashlib.sha256((tool + shlex.join([name, *flags[name]]).replace(str(ROOT), "")).encode())
+        key = hashlib.sha256((tool + shlex.join([name, *sources[name].flags]).replace(str(ROOT), "")).encode())
         for each in inputs_of(name):
             key.update((ROOT / each).read_bytes())
         return CACHE / key.hexdigest()
@@ -124,29 +83,29 @@ def check_in_batches(tool: str, flags: dict[str, list[str]], check: Callable[[li
 
     CACHE.mkdir(parents=True, exist_ok=True)
     targets: dict[str, list[str]] = {}
-    for name, options in flags.items():
+    for name, how in sources.items():
         if not record_of(name).exists():
-            targets.setdefault(name if name.endswith(".h") else shlex.join(options), []).append(name)
+            targets.setdefault(shlex.join([how.target, *how.flags]), []).append(name)
     batches = [each[at : at + BATCH_SIZE] for each in targets.values() for at in range(0, len(each), BATCH_SIZE)]
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         failed = [name for result in pool.map(failures, sorted(batches, key=len, reverse=True)) for name in result]
-    print(f"{tool.split()[0]}: {len(flags)} files, {len(batches)} batches checked, {len(failed)} files failed", flush=True)
+    print(f"{tool.split()[0]}: {len(sources)} files, {len(batches)} batches checked, {len(failed)} files failed", flush=True)
     return not failed
 
 
 def tidy(build: Path, given: list[str], deep: bool) -> bool:
     checked = sorted(set(new_files(".cpp", ".h") + given))
     names = [name for name in given or checked if name not in OTHER_SYSTEMS]
-    known = compile_flags(build)
+    known = compilations(build)
     included = {each for name in names if name.endswith(".cpp") for each in inputs_of(name)}
     units = [name for name in names if name.endswith(".cpp") or name not in included]
     depth = [] if deep else ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
 
-    def flags_of(name: str) -> list[str]:
+    def compilation_of(name: str) -> Compilation:
         if name.endswith(".cpp"):
-            return [*known[name], *depth]
+            return Compilation(known[name].target, [*known[name].flags, *depth])
         neighbour = max(known, key=lambda source: len(os.path.commonprefix([source, name])))
-        return [*known[neighbour], *depth, "-xc++"]
+        return Compilation(name, [*known[neighbour].flags, *depth, "-xc++"])
 
     def check(batch: list[str]) -> str:
         headers = sorted({each for name in batch for each in inputs_of(name) if each in checked})
@@ -156,11 +115,12 @@ def tidy(build: Path, given: list[str], deep: bool) -> bool:
         with tempfile.NamedTemporaryFile(dir=build.resolve(), suffix=".cpp") as joined:
             joined.write(b"".join((ROOT / name).read_bytes() for name in batch))
             joined.flush()
-            passed, said = run(["clang-tidy", *options, joined.name if len(batch) > 1 else batch[0], "--", *flags_of(batch[0])])
+            source = joined.name if len(batch) > 1 else batch[0]
+            passed, said = run(["clang-tidy", *options, source, "--", *compilation_of(batch[0]).flags])
         return "" if passed else said or "clang-tidy failed"
 
     tool = "clang-tidy " + output("clang-tidy", "--version") + (ROOT / ".clang-tidy").read_text()
-    return check_in_batches(tool, {name: flags_of(name) for name in (units if given or deep else affected(units))}, check)
+    return check_in_batches(tool, {name: compilation_of(name) for name in (units if given or deep else affected(units))}, check)
 
 
 def new_warnings(log: str) -> list[tuple[str, str]]:
@@ -170,14 +130,14 @@ def new_warnings(log: str) -> list[tuple[str, str]]:
 
 def compile_with_gcc(build: Path) -> bool:
     """Releases are built with g++. Every source must compile with it, and a new one without a warning."""
-    known = compile_flags(build)
+    known = compilations(build)
     names = affected([name for name in known if name.startswith(("app/", "core/", "ui/", "tests/bench/", "tests/fixtures/"))])
 
     def check(batch: list[str]) -> str:
         with tempfile.NamedTemporaryFile("w", dir=build.resolve(), suffix=".cpp") as joined:
             joined.writelines(f'#include "{name}"\n' for name in batch)
             joined.flush()
-            passed, said = run(["g++", "-fsyntax-only", "-Wno-subobject-linkage", *known[batch[0]], joined.name])
+            passed, said = run(["g++", "-fsyntax-only", "-Wno-subobject-linkage", *known[batch[0]].flags, joined.name])
         return "\n".join(line for _, line in new_warnings(said)) if passed else said or "g++ failed"
 
     return check_in_batches(output("g++", "--version"), {name: known[name] for name in names}, check)
@@ -222,9 +182,5 @@ if __name__ == "__main__":
             sys.exit(not compile_with_gcc(Path(folder)))
         case ["warnings", file]:
             sys.exit(not warnings(Path(file)))
-        case ["changed"]:
-            print("\n".join(changed()))
-        case ["passed"]:
-            record_pass()
         case _:
             sys.exit(__doc__)

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Shared by the tests on real hosts. A test script defines functions named case_NAME and ends with `run_case "$@"`.
 # Usage: SCRIPT QUORATECTL NAME. Set QUORATE_KEEP_LAB=1 to keep the hosts' disks and the console's home folder.
-# Set QUORATE_TEST_NO_PRECEDENCE=1 to run at normal priority. The case's row in tests/lab/schedule.txt selects its host profile, and
-# a daily case stabilises for as long as production must; QUORATE_LAB_PROFILE and QUORATE_TEST_STABILISATION override the row.
+# Set QUORATE_TEST_NO_PRECEDENCE=1 to run at normal priority. The case's row in tests/lab/schedule.txt selects its host profile and
+# its stabilisation time; QUORATE_LAB_PROFILE and QUORATE_TEST_STABILISATION override the row.
 #
 # `set -e` misses three kinds of failure, which lib-test.sh shows to fail a case all the same:
 # - In a subshell, such as $(…) in an argument: see on_error. Keep $(…) out of `[[ … ]] || fail`, where nothing notices.
@@ -13,8 +13,8 @@ set -euo pipefail
 
 source_dir=$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../..")
 readonly source_dir lab_script=$source_dir/tests/lab/hosts.sh
-read -r profile stabilisation < <(awk -v name="hosts_$(basename "$0" .sh)_${2:-}" '$1 == name { profile = $2; when = $4 }
-  END { print profile ? profile : "debian-12", when == "daily" ? "10 s" : "1 s" }' "$source_dir/tests/lab/schedule.txt")
+read -r profile stabilisation < <(awk -v name="hosts_$(basename "$0" .sh)_${2:-}" '$1 == name { profile = $2; seconds = $3 }
+  END { print profile ? profile : "debian-12", (seconds ? seconds : 1) " s" }' "$source_dir/tests/lab/schedule.txt")
 readonly profile=${QUORATE_LAB_PROFILE:-$profile}
 export QUORATE_LAB_PROFILE=$profile
 patience=180 # seconds; generous, because the tests share the machine with others
