@@ -278,6 +278,24 @@ void takeNames(Plan& now, const Plan& saved)
                });
 }
 
+/// Gives each script of a plan made now the functions that the same script had in the saved one.
+void takeFunctions(Plan& now, const Plan& saved, const PlanOptions& options)
+{
+    const auto take = [&options](Instruction& script, const Instruction& then) {
+        if (options.withoutFunctions(script.text) == options.withoutFunctions(then.text)) {
+            script.text = then.text;
+        }
+    };
+    visitPairs(now.steps, saved.steps, [&take](PlanStep& step, const PlanStep& then) {
+        auto* command = step.act ? std::get_if<act::Command>(&*step.act) : nullptr;
+        const act::Command* former = commandIn(then.act);
+        if (command != nullptr && former != nullptr) {
+            take(command->run, former->run);
+            take(command->check, former->check);
+        }
+    });
+}
+
 } // namespace
 
 void detail::takeChoices(PlanOptions& options, const Plan& plan, const Procedure& procedure)
@@ -341,6 +359,9 @@ Result<Plan> judgePlan(const Plan& plan, const Procedure* procedure,
     Wording(plan, origin).applyTo(*now);
     takeHistory(*now, plan);
     takeNames(*now, plan);
+    if (options.withoutFunctions) {
+        takeFunctions(*now, plan, options);
+    }
     const bool isSameCluster =
         now->cluster == plan.cluster && now->sourceVersions == plan.sourceVersions;
     return judgeText(plan, *now, origin == Origin::OtherFile && isSameCluster).map([&toRun] {

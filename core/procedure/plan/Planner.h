@@ -3,6 +3,7 @@
 
 #include "core/procedure/Plan.h"
 
+#include <functional>
 #include <set>
 
 namespace quorate::procedure {
@@ -25,6 +26,8 @@ struct PlanOptions {
     HostProfiles hosts{};          ///< their variables override `variables`
     RunId rollsBack{};             ///< as in Plan; `nodes` are then those that this run has changed
     bool pausesAtNoReturn = false;
+    /// Removes the linked functions from a script. If it is set, `judgePlan` lets them differ.
+    std::function<QString(const QString&)> withoutFunctions{};
 };
 
 /// Pure. Validation/Precondition errors: "wrong-system", "unsupported-path" (names the nodes and

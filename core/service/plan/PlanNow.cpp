@@ -9,6 +9,7 @@
 #include "core/service/plan/Estimates.h"
 #include "core/service/plan/SavedPlan.h"
 #include "core/service/shared/Sharers.h"
+#include "core/system/Library.h"
 
 #include <QDir>
 
@@ -195,6 +196,28 @@ Result<procedure::Plan> judgePlanNow(const Context& context, const ProcedureLibr
         return procedure::judgePlan(plan, library.find(plan.procedure), *service.status()->snapshot,
                                     package, optionsOf(context, service));
     });
+}
+
+Result<procedure::Plan> judgeScheduledPlan(const Context& context, const ProcedureLibrary& library,
+                                           ClusterService& service, const procedure::Plan& plan,
+                                           const std::optional<Package>& package)
+{
+    procedure::PlanOptions options = optionsOf(context, service);
+    options.withoutFunctions = [](const QString& script) {
+        return systems::unlinked(script).first;
+    };
+    // The digest still covers the functions of an operator's own definition.
+    procedure::Plan judged = plan;
+    if (const auto definition = service.platform().definition();
+        definition && definition->isShipped) {
+        judged.definitionDigest = definition->digest;
+    }
+    return checkReportedId(plan, service)
+        .and_then([&] {
+            return procedure::judgePlan(judged, library.find(plan.procedure),
+                                        *service.status()->snapshot, package, options);
+        })
+        .map([&plan](const procedure::Plan&) { return plan; });
 }
 
 Result<std::vector<procedure::Difference>>

@@ -28,6 +28,13 @@ namespace quorate::service {
 judgePlanNow(const Context& context, const ProcedureLibrary& library, ClusterService& service,
              const procedure::Plan& plan, const std::optional<Package>& package);
 
+/// Like judgePlanNow, for the plan of a scheduled run, which was judged when the run was created.
+/// An update of Quorate may have changed the library and the shipped definitions since. The run
+/// then keeps the functions that were approved with it, as an interrupted run does.
+[[nodiscard]] Result<procedure::Plan>
+judgeScheduledPlan(const Context& context, const ProcedureLibrary& library, ClusterService& service,
+                   const procedure::Plan& plan, const std::optional<Package>& package);
+
 /// procedure::differencesOf, with this computer's procedure and connection.
 [[nodiscard]] Result<std::vector<procedure::Difference>>
 differencesNow(const Context& context, ClusterService& service, const procedure::Plan& recorded);

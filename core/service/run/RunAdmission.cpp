@@ -108,33 +108,34 @@ Async<RunId> RunAdmission::start(StartRequest request)
     const auto simulated = m_pool.run<Admission>(
         [plan = request.plan](const std::stop_token& stop) { return admit(plan, {}, stop); },
         unneeded.get_token());
-    deliver(examine(request), this, [=, this](const Result<Examined>& found) mutable {
-        if (!found) {
-            unneeded.request_stop();
-            out.resolve(fail(found.error()));
-            return;
-        }
-        if (request.onChecked) {
-            request.onChecked(found->checks);
-        }
-        const Admission known = admissionOf(found->plan, found->checks);
-        if (!known.blockers.empty()) {
-            unneeded.request_stop();
-            out.resolve(fail(known.blockers.front()));
-            return;
-        }
-        request.plan = found->plan;
-        for (const Consent& consent : known.consents) {
-            if (consent.kind == Consent::Kind::Check && request.plan.window.earliestStart) {
-                request.knownWarnings.append(consent.id);
-            }
-        }
-        const auto admitted =
-            andThen(simulated, [found](const Admission& alone) -> Result<Admission> {
-                return admissionOf(found->plan, found->checks, alone.simulation);
+    deliver(examine(request, Occasion::Request), this,
+            [=, this](const Result<Examined>& found) mutable {
+                if (!found) {
+                    unneeded.request_stop();
+                    out.resolve(fail(found.error()));
+                    return;
+                }
+                if (request.onChecked) {
+                    request.onChecked(found->checks);
+                }
+                const Admission known = admissionOf(found->plan, found->checks);
+                if (!known.blockers.empty()) {
+                    unneeded.request_stop();
+                    out.resolve(fail(known.blockers.front()));
+                    return;
+                }
+                request.plan = found->plan;
+                for (const Consent& consent : known.consents) {
+                    if (consent.kind == Consent::Kind::Check && request.plan.window.earliestStart) {
+                        request.knownWarnings.append(consent.id);
+                    }
+                }
+                const auto admitted =
+                    andThen(simulated, [found](const Admission& alone) -> Result<Admission> {
+                        return admissionOf(found->plan, found->checks, alone.simulation);
+                    });
+                beginIfAdmitted(request, found->package, admitted, out);
             });
-        beginIfAdmitted(request, found->package, admitted, out);
-    });
     return out.future();
 }
 
@@ -146,7 +147,8 @@ Async<procedure::Inspection> RunAdmission::repeat(const RunId& id, const StartRe
         return ready<procedure::Inspection>(fail(unknownCluster(cluster)));
     }
     auto examined = andThen(checkIdle(*service, id), [self = QPointer(this), request](bool) {
-        return self ? self->examine(request) : ready<Examined>(fail(cancelledError()));
+        return self ? self->examine(request, Occasion::ScheduledStart)
+                    : ready<Examined>(fail(cancelledError()));
     });
     const Resolver<procedure::Inspection> out;
     deliver(std::move(examined), this, [this, out, cluster](const Result<Examined>& found) {
@@ -160,22 +162,23 @@ Async<procedure::Inspection> RunAdmission::repeat(const RunId& id, const StartRe
     return out.future();
 }
 
-Async<RunAdmission::Examined> RunAdmission::examine(const StartRequest& request)
+Async<RunAdmission::Examined> RunAdmission::examine(const StartRequest& request, Occasion occasion)
 {
     const Resolver<Examined> out;
     if (request.plan.package) {
-        verifyPackage(request, out);
+        verifyPackage(request, occasion, out);
     } else {
-        runChecks(request, std::nullopt, out);
+        runChecks(request, occasion, std::nullopt, out);
     }
     return out.future();
 }
 
-void RunAdmission::verifyPackage(const StartRequest& request, const Resolver<Examined>& out)
+void RunAdmission::verifyPackage(const StartRequest& request, Occasion occasion,
+                                 const Resolver<Examined>& out)
 {
     const procedure::PlanPackage planned = *request.plan.package;
     deliver(inspectPlanned(m_pool, m_context, m_registry, planned, request.plan.cluster.id), this,
-            [this, request, out, planned](Result<Package> package) {
+            [=, this](Result<Package> package) {
                 if (!package) {
                     out.resolve(fail(std::move(package).error()));
                 } else if (package->sha256 != planned.sha256) {
@@ -184,13 +187,13 @@ void RunAdmission::verifyPackage(const StartRequest& request, const Resolver<Exa
                         Text::tr("%1 has changed since the plan was created").arg(planned.path),
                         Text::tr("Restore the original file, or create a new plan")));
                 } else {
-                    runChecks(request, *std::move(package), out);
+                    runChecks(request, occasion, *std::move(package), out);
                 }
             });
 }
 
-void RunAdmission::runChecks(const StartRequest& request, std::optional<Package> package,
-                             const Resolver<Examined>& out)
+void RunAdmission::runChecks(const StartRequest& request, Occasion occasion,
+                             std::optional<Package> package, const Resolver<Examined>& out)
 {
     ClusterService* service = m_registry.service(request.plan.cluster.id);
     if (!service) {
@@ -199,51 +202,49 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
     }
     auto fresh = andThen(service->platform().prepare({}),
                          [this, service](bool) { return refreshSharers(m_context, *service); });
-    deliver(std::move(fresh), this,
-            [this, service, request, package, out](const Result<StatusPtr>& status) {
-                if (!status) {
-                    out.resolve(fail(status.error()));
-                    return;
-                }
-                if (auto refusal = refusalToStart(request.plan, **status, service->platform())) {
-                    out.resolve(fail(*std::move(refusal)));
-                    return;
-                }
-                procedure::CheckContext context;
-                context.now = m_context.clock->now();
-                context.targetVersion = request.plan.targetVersion;
-                context.policy = quorum::withOverrides(request.plan.policy, request.overrides);
-                if (package) {
-                    context.package = package->id();
-                    context.packageSha256 = package->sha256;
-                    context.packageBytes = package->sizeBytes;
-                    context.behindInRevision =
-                        procedure::nodesBehind(*package, *(*status)->snapshot);
-                }
-                auto checks =
-                    procedure::runChecks(request.plan.checks, *(*status)->snapshot, context);
-                if (!admissionOf(request.plan, checks).blockers.empty()) {
-                    out.resolve(Examined{request.plan, package, checks});
-                    return;
-                }
-                // After the checks, which explain a silent node better.
-                const auto plan = judgePlanNow(
-                    m_context, readProcedures(m_context, service->status()->identity.system.id),
-                    *service, request.plan, package);
-                if (!plan) {
-                    out.resolve(fail(plan.error()));
-                    return;
-                }
-                StartRequest admitted = request;
-                admitted.plan = *plan;
-                deliver(inspectPlan(m_context, *service, *plan, checks), this,
-                        [admitted, package, out](const Result<CheckResults>& all) {
-                            out.resolve(all.map([&](const CheckResults& results) {
-                                return Examined{admitted.plan, package,
-                                                withExcused(results, admitted.overrides)};
-                            }));
-                        });
-            });
+    deliver(std::move(fresh), this, [=, this](const Result<StatusPtr>& status) {
+        if (!status) {
+            out.resolve(fail(status.error()));
+            return;
+        }
+        if (auto refusal = refusalToStart(request.plan, **status, service->platform())) {
+            out.resolve(fail(*std::move(refusal)));
+            return;
+        }
+        procedure::CheckContext context;
+        context.now = m_context.clock->now();
+        context.targetVersion = request.plan.targetVersion;
+        context.policy = quorum::withOverrides(request.plan.policy, request.overrides);
+        if (package) {
+            context.package = package->id();
+            context.packageSha256 = package->sha256;
+            context.packageBytes = package->sizeBytes;
+            context.behindInRevision = procedure::nodesBehind(*package, *(*status)->snapshot);
+        }
+        auto checks = procedure::runChecks(request.plan.checks, *(*status)->snapshot, context);
+        if (!admissionOf(request.plan, checks).blockers.empty()) {
+            out.resolve(Examined{request.plan, package, checks});
+            return;
+        }
+        // After the checks, which explain a silent node better.
+        const auto judge = occasion == Occasion::Request ? judgePlanNow : judgeScheduledPlan;
+        const auto plan =
+            judge(m_context, readProcedures(m_context, service->status()->identity.system.id),
+                  *service, request.plan, package);
+        if (!plan) {
+            out.resolve(fail(plan.error()));
+            return;
+        }
+        StartRequest admitted = request;
+        admitted.plan = *plan;
+        deliver(inspectPlan(m_context, *service, *plan, checks), this,
+                [admitted, package, out](const Result<CheckResults>& all) {
+                    out.resolve(all.map([&](const CheckResults& results) {
+                        return Examined{admitted.plan, package,
+                                        withExcused(results, admitted.overrides)};
+                    }));
+                });
+    });
 }
 
 void RunAdmission::beginIfAdmitted(const StartRequest& request,

@@ -36,11 +36,13 @@ private:
         std::optional<Package> package{};
         std::vector<procedure::CheckResult> checks{}; ///< incomplete if one of them blocks
     };
-    [[nodiscard]] Async<Examined> examine(const StartRequest& request);
+    enum class Occasion { Request, ScheduledStart };
+    [[nodiscard]] Async<Examined> examine(const StartRequest& request, Occasion occasion);
     [[nodiscard]] Result<void> checkNoneActive(const ClusterId& cluster) const;
     [[nodiscard]] Result<void> judgeRequest(const StartRequest& request);
-    void verifyPackage(const StartRequest& request, const Resolver<Examined>& out);
-    void runChecks(const StartRequest& request, std::optional<Package> package,
+    void verifyPackage(const StartRequest& request, Occasion occasion,
+                       const Resolver<Examined>& out);
+    void runChecks(const StartRequest& request, Occasion occasion, std::optional<Package> package,
                    const Resolver<Examined>& out);
     void beginIfAdmitted(const StartRequest& request, const std::optional<Package>& package,
                          const Async<Admission>& admitted, const Resolver<RunId>& out);

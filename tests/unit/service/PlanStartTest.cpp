@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A run starts only with a plan that its procedure gives for the cluster as it is at that moment.
+#include "core/base/PlainFile.h"
 #include "core/procedure/Words.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/alert/RunAlert.h"
@@ -8,6 +9,7 @@
 #include "core/service/plan/SavedPlan.h"
 #include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/run/RunServiceImpl.h"
+#include "core/system/Folders.h"
 #include "tests/fixtures/OfflinePlatform.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
@@ -68,11 +70,21 @@ protected:
             Context{.store = *store, .clock = clock, .secrets = *secrets});
         context->home = folder.path(QString());
         context->reach = [](const ReachRequest&) { return ready<bool>(true); };
-        context->makePlatform = [this](const PlatformRequest&) {
-            return std::make_unique<PracticePlatform>(cluster);
+        context->makePlatform = [this](const PlatformRequest& request) {
+            auto platform = std::make_unique<PracticePlatform>(cluster);
+            platform->able.definition =
+                Systems(*context).find(request.file.system.id).value_or(nullptr);
+            return platform;
         };
         writeProcedure(kProcedure);
         restart();
+        const auto connected = test::waitFor(registry->connectCluster(prepareCluster()));
+        ASSERT_TRUE(connected) << describe(connected.error()).english().toStdString();
+        ASSERT_TRUE(connected->cluster);
+        id = *connected->cluster;
+    }
+    virtual ConnectRequest prepareCluster()
+    {
         ConnectRequest request;
         request.file.name = text("practice");
         request.file.system = SystemKind::Mss;
@@ -85,10 +97,7 @@ protected:
         }
         request.user = text("ops");
         request.password = std::make_shared<Secret>("sealed");
-        const auto connected = test::waitFor(registry->connectCluster(std::move(request)));
-        ASSERT_TRUE(connected) << describe(connected.error()).english().toStdString();
-        ASSERT_TRUE(connected->cluster);
-        id = *connected->cluster;
+        return request;
     }
     void TearDown() override
     {
@@ -344,15 +353,21 @@ protected:
     void SetUp() override
     {
         PlanStart::SetUp();
+        collectAlerts();
+        const auto made = plan();
+        ASSERT_TRUE(made) << describe(made.error()).english().toStdString();
+        tonight = procedure::withStart(*made, clock->now() + kWait, clock->now()).value();
+        ASSERT_EQ(startOf(tonight), text("started"));
+        scheduled = runs->runs().front()->id;
+    }
+    void collectAlerts()
+    {
         QObject::connect(runs.get(), &RunService::runDriven, runs.get(),
                          [this](const RunViewPtr& before, const RunViewPtr& now) {
                              if (const auto alert = runAlert(before.get(), *now)) {
                                  alerts.append(alert->title.english().section(u':', 0, 0));
                              }
                          });
-        tonight = procedure::withStart(plan().value(), clock->now() + kWait, clock->now()).value();
-        ASSERT_EQ(startOf(tonight), text("started"));
-        scheduled = runs->runs().front()->id;
     }
     /// Lets time pass while the nodes stay healthy.
     void pass(Millis time)
@@ -364,7 +379,8 @@ protected:
     }
     QString firstAlert()
     {
-        EXPECT_TRUE(test::waitUntil([this] { return !alerts.isEmpty(); }));
+        EXPECT_TRUE(test::waitUntil([this] { return !alerts.isEmpty(); }))
+            << runs->view(scheduled)->sentence.english().toStdString();
         return alerts.value(0);
     }
 
@@ -426,6 +442,113 @@ TEST_F(ScheduledStart, AfterAnExitItNeedsAnOperator)
     }));
     ASSERT_TRUE(runs->command(scheduled, run::RunCommand::Resume));
     EXPECT_TRUE(test::waitUntil([this] { return runs->activeRun(id) == scheduled; }));
+}
+
+constexpr auto kEtcdProcedure = R"(format: 1
+id: mine
+title: Restart etcd
+system: etcd
+source: {document: a, section: b}
+versions:
+  - {from: ">=1.0.0 <99.0.0", to: ">=1.0.0 <99.0.0"}
+users: {cut-off: true, impact: Users of each node are cut off for a minute.}
+needs-package: false
+undo: "-"
+checks: []
+steps:
+  - each:
+      steps:
+        - {do: run, action: move-leader, title: Hand over, limit: 1 min}
+        - {do: gate, title: "May it leave?", limit: 1 min}
+        - {do: run, action: restart, title: Restart it, limit: 1 min}
+        - {do: wait-back, title: Wait, limit: 5 min}
+)";
+
+/// A copy of etcd's definition with another layout stands in for an earlier release of Quorate.
+class ScheduledBeforeAnUpdate : public ScheduledStart {
+protected:
+    ConnectRequest prepareCluster() override
+    {
+        writeProcedure(kEtcdProcedure);
+        writeDefinition("() (\n\n");
+        ConnectRequest request;
+        request.file.name = text("kv");
+        request.file.system = SystemKind{text("etcd")};
+        request.file.platform = text("described");
+        for (const NodeRecord& node : cluster.nodes) {
+            request.file.nodes.push_back({node.id, node.name, QUrl(text("ssh://") + node.name)});
+        }
+        return request;
+    }
+    /// The shipped definition, in which each function starts with `opening`.
+    void writeDefinition(const char* opening)
+    {
+        const QString shipped = systems::definitionFolders({}).at(text("etcd"));
+        QDir(context->home).mkpath(text("systems/etcd"));
+        folder.write(text("systems/etcd/functions.sh"),
+                     systems::readFunctions(shipped).value().replace("() (\n", opening));
+        folder.write(text("systems/etcd/system.yaml"),
+                     readPlainFile(shipped + text("/system.yaml"), ClusterFile::kBytesMax)
+                         .value()
+                         .replace("; move_leader", handOver));
+        Systems all(*context);
+        ASSERT_TRUE(all.accept(*all.find(text("etcd")).value()));
+    }
+    void useShippedDefinition()
+    {
+        ASSERT_TRUE(QDir(folder.path(text("systems"))).removeRecursively());
+    }
+    /// Starts Quorate again and waits for the run's time. Returns the alert, or the error's code.
+    QString outcomeWhenDue()
+    {
+        restart();
+        EXPECT_TRUE(runs->command(scheduled, run::RunCommand::Resume));
+        alerts.clear();
+        collectAlerts();
+        pass(kWait);
+        const QString alert = firstAlert();
+        const auto attention = runs->view(scheduled)->attention;
+        return alert != u"Run started" && attention ? attention->error.value_or(Error{}).code
+                                                    : alert;
+    }
+
+    QByteArray handOver = "; move_leader";
+};
+
+TEST_F(ScheduledBeforeAnUpdate, StartsWithTheFunctionsThatWereApproved)
+{
+    useShippedDefinition();
+    EXPECT_EQ(outcomeWhenDue(), text("Run started"));
+    EXPECT_EQ(procedure::planHash(runs->planOf(scheduled).value()), procedure::planHash(tonight));
+}
+
+TEST_F(ScheduledBeforeAnUpdate, IsStoppedByAChangeToTheOperatorsOwnFunctions)
+{
+    writeDefinition("() (\n  sync\n");
+    EXPECT_EQ(outcomeWhenDue(), text("plan-outdated"));
+}
+
+TEST_F(ScheduledBeforeAnUpdate, ItsPlanCannotStartAnotherRun)
+{
+    ASSERT_TRUE(runs->command(scheduled, run::RunCommand::CancelNow));
+    useShippedDefinition();
+    restart();
+    EXPECT_EQ(startOf(tonight), text("plan-outdated"));
+    const procedure::Plan current = plan().value();
+    tonight.definitionDigest = current.definitionDigest; // a file can claim any definition
+    EXPECT_EQ(startOf(tonight), text("plan-outdated"));
+    EXPECT_EQ(startOf(current), text("started"));
+}
+
+class ScheduledWithAnotherScript : public ScheduledBeforeAnUpdate {
+protected:
+    ScheduledWithAnotherScript() { handOver = "; sync; move_leader"; }
+};
+
+TEST_F(ScheduledWithAnotherScript, IsStoppedAfterTheUpdate)
+{
+    useShippedDefinition();
+    EXPECT_EQ(outcomeWhenDue(), text("plan-outdated"));
 }
 
 } // namespace
