@@ -4,7 +4,10 @@
 
 q_check() { # MARKER NAME SCRIPT; like q_answer in session.sh
   exec 5<&0
-  { q_run_check "$2" "$3" </dev/null 2>&1 3>&- 5<&- 6<&-; printf '\n%s=%s' "$1" "$?"; } | q_print_in_turn "$1" "$2"
+  {
+    q_run_check "$2" "$3" </dev/null 2>&1 3>&- 5<&- 6<&-
+    printf '\n%s=%s' "$1" "$?"
+  } | q_print_in_turn "$1" "$2"
 }
 
 # NAME SCRIPT. It uses resources/standard/unknown.sh.
@@ -32,7 +35,10 @@ q_inspect() {
   [ -f "$package_dir/.staged" ] || package='' package_dir=''
   q_broken=$(need_basic_tools 2>&1)
   q_nice=$(nice echo works 2>/dev/null) # all checks start at once, and must not starve the service or its polls
-  q_folder=$(mktemp -d /run/quorate-checks.XXXXXX 2>/dev/null || mktemp -d /dev/shm/quorate-checks.XXXXXX 2>/dev/null) || { q_checks; return; }
+  q_folder=$(mktemp -d /run/quorate-checks.XXXXXX 2>/dev/null || mktemp -d /dev/shm/quorate-checks.XXXXXX 2>/dev/null) || {
+    q_checks
+    return
+  }
   exec 6<"$q_folder"
   flock 6 2>/dev/null
   (

@@ -53,7 +53,10 @@ q_print_in_turn() { # MARKER NAME; the predecessor is descriptor 5
 
 q_answer() { # MARKER NAME SCRIPT; q_errors must follow it in the pipeline
   exec 5<&0 2>&1
-  { (eval "$3") </dev/null 3>&- 5<&-; printf '\n%s=%s' "$1" "$?"; } | q_print_in_turn "$1" "$2"
+  {
+    (eval "$3") </dev/null 3>&- 5<&-
+    printf '\n%s=%s' "$1" "$?"
+  } | q_print_in_turn "$1" "$2"
   printf '\n%s:%s.error\n' "$1" "$2" >&3
 }
 
@@ -147,12 +150,16 @@ q_pulse_unit() {
   ! { read -r q_line <"$q_dir/cgroup.freeze" && [ "$q_line" = 1 ]; } || return 0
   while [ $((q_count += 1)) -le "$q_processes_max" ] && read -r q_pid; do
     while read -r q_line q_state _; do
-      case $q_line$q_state in State:[TZX]) break ;; State:*) printf 'runs %s\n%s\n' "$1" "$q_pid"; break ;; esac
+      case $q_line$q_state in State:[TZX]) break ;; State:*)
+        printf 'runs %s\n%s\n' "$1" "$q_pid"
+        break
+        ;;
+      esac
     done <"/proc/$q_pid/status"
   done <"$q_dir/cgroup.procs"
 }
 
-q_pulse() { # UNIT…
+q_pulse() {                                                   # UNIT…
   printf '%s\n' "$q_boot" "$q_cgroups"/system.slice/*.s[ec]*e # every service and scope that runs
   for q_unit; do q_pulse_unit "$q_unit"; done 2>/dev/null
   q_pulse_runs
@@ -189,10 +196,17 @@ q_lease() (
   fi
   case $1 in
     read) exit ;;
-    release) rm -f "$q_lease_dir/lease"; exit ;;
+    release)
+      rm -f "$q_lease_dir/lease"
+      exit
+      ;;
     verify) # A node that has rebooted has no lease, and gets it again.
       [ -n "$2" ] || exit 0
-      if [ "$q_owner" = "$2" ] && [ "$q_until" -le "$q_now" ]; then echo expired; exit 1; fi ;;
+      if [ "$q_owner" = "$2" ] && [ "$q_until" -le "$q_now" ]; then
+        echo expired
+        exit 1
+      fi
+      ;;
   esac
   [ "$q_owner" = "$2" ] || q_since=$q_now
   printf '%s %s %s\n%s\n%s\n' "$q_boot" "$q_since" $((q_now + $4)) "$2" "$3" >"$q_lease_dir/lease.new" &&
@@ -226,7 +240,10 @@ q_start() { # ID JOB.SH VARIABLES RUN CHECK ENVIRONMENT
   [ ! -L "$q_job/claim" ] || return 0
   if q_other=$(readlink "$QUORATE_DIR/jobs/current") && q_is_alive "$q_other"; then
     q_read_result "$q_other"
-    if [ "$q_result" = - ]; then printf 'busy %s\n' "$q_other"; return 1; fi
+    if [ "$q_result" = - ]; then
+      printf 'busy %s\n' "$q_other"
+      return 1
+    fi
   fi
   if ! q_said=$({
     mkdir -p "$QUORATE_DIR" && umask 077 && mkdir -p "$q_job" "$QUORATE_DIR/backups" &&
@@ -268,7 +285,10 @@ q_is_recent() {
 # ID BYTES. Prints "none", or "same-boot|rebooted alive|gone RESULT [full]" and the end of the output.
 q_status() {
   q_job=$QUORATE_DIR/jobs/$1
-  if [ ! -L "$q_job/claim" ]; then echo none; return; fi
+  if [ ! -L "$q_job/claim" ]; then
+    echo none
+    return
+  fi
   # The process is checked first: if it is gone, then its result cannot appear afterwards.
   if q_is_alive "$q_job"; then q_state=alive; else q_state=gone; fi
   if [ "${q_claim%:*}" = "$q_boot" ]; then q_since=same-boot; else q_since=rebooted; fi
@@ -281,7 +301,10 @@ q_status() {
     echo "$q_since $q_state $q_result"
   fi
   if [ -e "$q_job/output.previous" ]; then
-    { tail -c "$2" "$q_job/output.previous"; tail -c "$2" "$q_job/output"; } 2>/dev/null | tail -c "$2"
+    {
+      tail -c "$2" "$q_job/output.previous"
+      tail -c "$2" "$q_job/output"
+    } 2>/dev/null | tail -c "$2"
   else
     tail -c "$2" "$q_job/output" 2>/dev/null || true
   fi
@@ -325,7 +348,10 @@ q_seal() { # LISTING RECORD CHECK VERIFY KEEP-DAYS; in the package's folder
 }
 
 q_send() { # FILE, relative to Quorate's folder
-  [ -s "$QUORATE_DIR/$1" ] || { echo "$QUORATE_DIR/$1 is missing or empty"; return 1; }
+  [ -s "$QUORATE_DIR/$1" ] || {
+    echo "$QUORATE_DIR/$1 is missing or empty"
+    return 1
+  }
   echo "file $(($(wc -c <"$QUORATE_DIR/$1"))) $(q_sha256 <"$QUORATE_DIR/$1")"
   cat "$QUORATE_DIR/$1"
 }

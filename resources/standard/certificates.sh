@@ -63,7 +63,10 @@ pem_settle() (
 pem_swap() (
   swap=${file%/*}/.quorate-swap
   pem_settle && pem_stage "$file" file.new <"$1" || exit
-  if [ "$key" = "$file" ]; then mv -T "$swap/file.new" "$file" && pem_settle; exit; fi
+  if [ "$key" = "$file" ]; then
+    mv -T "$swap/file.new" "$file" && pem_settle
+    exit
+  fi
   pem_stage "$key" key.new <"$2" && pem_stage "$file" file.old <"$file" && pem_stage "$key" key.old <"$key" || exit
   # Relative links also work from outside a container.
   if [ "${key%/*}" = "${file%/*}" ]; then keys=.. switch=./.quorate-swap; else keys=${key%/*}/.quorate-swap switch=$swap; fi
@@ -138,7 +141,10 @@ pem_note_listeners() {
 pem_is_served() {
   wanted=$(pem_fingerprint <chain.pem) || die "The staged certificate for $file cannot be read."
   [ "$(pem_fingerprint <"$file")" = "$wanted" ] || die "Something else has overwritten $file."
-  grep -q . served || { echo "$file has the new certificate. This host has no listener at which to verify it."; return; }
+  grep -q . served || {
+    echo "$file has the new certificate. This host has no listener at which to verify it."
+    return
+  }
   grep . served | while read -r listener; do
     set -- $listener
     if ! found=$(tls_fingerprint "$@"); then
@@ -152,7 +158,7 @@ pem_is_served() {
   done
 }
 
-certificates_served() ( certificates_enter && certificates_each pair pem_is_served )
+certificates_served() (certificates_enter && certificates_each pair pem_is_served)
 
 certificates_prepare() (
   certificates_enter
@@ -191,8 +197,14 @@ certificates_replace() (
   reload=$1
   shift
   certificates_enter
-  [ -n "$(find . -name 'pair-*')" ] || { echo "This host has no certificate to replace."; exit; }
-  [ ! -e installed ] || { certificates_discard && certificates_served; exit; }
+  [ -n "$(find . -name 'pair-*')" ] || {
+    echo "This host has no certificate to replace."
+    exit
+  }
+  [ ! -e installed ] || {
+    certificates_discard && certificates_served
+    exit
+  }
   certificates_each pair test -s key.pem || die "The new keys were removed from this host. Cancel the run and import the certificates again."
   certificates_each pair pem_keep && certificates_each pair pem_note_listeners || exit
   for check; do ! ($check) >/dev/null 2>&1 || printf '%s\n' "$check"; done >>passed
@@ -218,4 +230,4 @@ certificates_discard() (
 )
 
 # both|final. Writes the CA files for the first or the last pass of a CA change.
-certificates_trust() ( certificates_enter && certificates_each ca pem_keep && certificates_each ca pem_swap "$1.pem" )
+certificates_trust() (certificates_enter && certificates_each ca pem_keep && certificates_each ca pem_swap "$1.pem")

@@ -3,7 +3,10 @@
 # shellcheck shell=sh disable=SC2015
 
 # core/system/HostChecks.h has the same exit statuses.
-not_verified() { printf '%s\n' "$*" >&2; exit 213; }
+not_verified() {
+  printf '%s\n' "$*" >&2
+  exit 213
+}
 not_applicable() { exit 214; }
 
 # NAME… A program whose file exists may still lack a library or a module, so those that are known to be harmless are run.

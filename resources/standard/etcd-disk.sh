@@ -2,7 +2,10 @@
 # What the etcd member of the service $unit would meet at its next start.
 # shellcheck shell=sh disable=SC2154,SC2030,SC2031,SC2034 # settings are variables, which some functions change for themselves
 
-etcd_is_on() { etcd_lookup "$1"; case $value in [tTyY1]* | [oO][nN]) ;; *) false ;; esac; }
+etcd_is_on() {
+  etcd_lookup "$1"
+  case $value in [tTyY1]* | [oO][nN]) ;; *) false ;; esac
+}
 
 etcd_locate_data() {
   etcd_lookup name default
@@ -44,7 +47,8 @@ etcd_read_disk() {
   work_dir=${unit_start##*"$nl"}
   # Red Hat's unit runs: bash -c "GOMAXPROCS=$(nproc) /usr/bin/etcd …"
   case $words in *"sh$nl-c$nl"*)
-    words=$(printf '%s\n' "$words" | sed -n 3p | unit_words "$environment" | awk 'found || !/^(exec$|GO[A-Z]*=)/ { found = 1; print }') ;;
+    words=$(printf '%s\n' "$words" | sed -n 3p | unit_words "$environment" | awk 'found || !/^(exec$|GO[A-Z]*=)/ { found = 1; print }')
+    ;;
   esac
   binary=${words%%"$nl"*}
   [ "$binary" = "$words" ] || arguments=${words#*"$nl"}
@@ -53,7 +57,10 @@ etcd_read_disk() {
     printf '%s\n' "$arguments" "$environment" | grep -q '%[a-zA-Z]\|[$`;|>]'; then
     unsure="The options of etcd are computed when the service $unit starts (through $binary)."
     if running=$(etcd_pid); then
-      arguments=$(process_arguments "$running") environment=$(printf '%s\n' "$environment"; process_environment "$running")
+      arguments=$(process_arguments "$running") environment=$(
+        printf '%s\n' "$environment"
+        process_environment "$running"
+      )
     fi
   fi
   options=$(etcd_given "$environment" "$arguments")
@@ -66,7 +73,7 @@ etcd_read_disk() {
   etcd_locate_data
 }
 
-etcd_disk_options() ( etcd_read_disk && printf '%s\n' "$options" )
+etcd_disk_options() (etcd_read_disk && printf '%s\n' "$options")
 
 # CHECK. Until systemd is reloaded, a restart uses the unit as it was, and a reboot uses it as it is.
 etcd_for_each_start() (
@@ -74,13 +81,24 @@ etcd_for_each_start() (
   ("$@") || exit
   [ -z "$unsure" ] || not_verified "$unsure"
   [ "$unit_changed" = yes ] || exit 0
-  said=$(exec 2>&1; unit_loaded=yes; etcd_read_disk; need_check "$@") ||
+  said=$(
+    exec 2>&1
+    unit_loaded=yes
+    etcd_read_disk
+    need_check "$@"
+  ) ||
     die "systemd still has an earlier version of the unit; run systemctl daemon-reload. $said"
 )
 
 etcd_check_flags() (
   etcd_is_on force-new-cluster || [ -n "$unsure" ] || exit 0
-  places=$({ printf '%s\n' "$config_file" "$binary"; [ -z "$unit_text" ] || { unit_files; unit_values EnvironmentFile | sed 's/^-//'; }; } |
+  places=$({
+    printf '%s\n' "$config_file" "$binary"
+    [ -z "$unit_text" ] || {
+      unit_files
+      unit_values EnvironmentFile | sed 's/^-//'
+    }
+  } |
     xargs -rd '\n' grep -Iils '^[^#;]*force.new.cluster\($\|[ "]\|[=:][ "]*[t1]\)' | xargs)
   etcd_is_on force-new-cluster || [ -n "$places" ] || exit 0
   die "force-new-cluster (ETCD_FORCE_NEW_CLUSTER) is set${places:+ in $places}. At its next start, this member would remove all the others."
@@ -93,15 +111,20 @@ etcd_check_data() (
   [ -z "$container" ] || exit 0
   if running=$(etcd_pid); then
     used=$(find "/proc/$running/fd" \( -lname '*/member/snap/db' -o -lname '*.wal' \) -printf '%l\n' 2>/dev/null | sed 's|/member/snap/db$||; s|/[^/]*\.wal$||' |
-      grep -vxF -m 1 "$(realpath -m "$data_dir" "$wal_dir"; realpath -m "$data_dir/member" | sed 's|/member$||')") &&
+      grep -vxF -m 1 "$(
+        realpath -m "$data_dir" "$wal_dir"
+        realpath -m "$data_dir/member" | sed 's|/member$||'
+      )") &&
       die "etcd has its data in $used, but would restart with $data_dir and $wal_dir. Check data-dir, wal-dir and name."
   elif [ -n "$unsure" ]; then
     exit 0
   fi
   etcd_has_data || die "The database or the log of this member is missing from $data_dir."
   if [ -z "$unsure" ]; then
-    closed=$(as_unit find "$data_dir/" "$data_dir/member/snap" "$data_dir/member/snap/db" "$wal_dir/" -maxdepth 0 ! -writable 2>&1
-      as_unit find "$wal_dir/" -name '*.wal' ! -writable 2>&1) || true
+    closed=$(
+      as_unit find "$data_dir/" "$data_dir/member/snap" "$data_dir/member/snap/db" "$wal_dir/" -maxdepth 0 ! -writable 2>&1
+      as_unit find "$wal_dir/" -name '*.wal' ! -writable 2>&1
+    ) || true
     [ -z "$closed" ] || die "The service $unit cannot write to its data: $(printf '%s\n' "$closed" | head -n 1)"
   fi
   need_space "$wal_dir" "$wal_bytes"
@@ -164,12 +187,14 @@ etcd_trial_start() (
     *'cannot access data directory'*) ;;
     *'trial begins')
       printf '%s\n' "$options" | grep -q '^log-output' || fail_unknown "$program printed nothing in a trial start."
-      not_verified "etcd logs elsewhere, so the result of a trial start is not known." ;;
+      not_verified "etcd logs elsewhere, so the result of a trial start is not known."
+      ;;
     *'read-only file system'* | *'terminated by signal'* | *"can't find journal"*) not_verified "A trial start ended early: $complaint" ;;
     *'trial begins'*) die "etcd would not start: $complaint" ;;
     *)
       [ "$code" = 213 ] || fail_unknown "A trial start could not be prepared: $complaint"
-      not_verified "$complaint" ;;
+      not_verified "$complaint"
+      ;;
   esac
 )
 

@@ -134,11 +134,16 @@ etcd_leaving_id() (
   [ -n "$rest" ] || exit 0
   addresses=$(etcd_addresses "$leaving" "$leaving_address")
   ranks=$(printf '%s\n' "$rest" | while read -r id role url _ name; do
-    if [ "$id" = "$leaving_member" ]; then echo "1 $id"
-    elif [ "$name" = "$leaving" ] || etcd_addresses "$(etcd_url_host "$url")" | grep -qxF "$addresses"; then echo "2 $id"
-    elif [ "$url" = "$(etcd_new_url)" ] && [ "$leaving" = "$newcomer" ]; then echo "2 $id"
-    elif [ "$role" = voter ] && ! etcd_peer "$url/version" >/dev/null 2>&1; then echo "3 $id"
-    elif [ "$url" != "$(etcd_new_url)" ]; then echo "4 $id"
+    if [ "$id" = "$leaving_member" ]; then
+      echo "1 $id"
+    elif [ "$name" = "$leaving" ] || etcd_addresses "$(etcd_url_host "$url")" | grep -qxF "$addresses"; then
+      echo "2 $id"
+    elif [ "$url" = "$(etcd_new_url)" ] && [ "$leaving" = "$newcomer" ]; then
+      echo "2 $id"
+    elif [ "$role" = voter ] && ! etcd_peer "$url/version" >/dev/null 2>&1; then
+      echo "3 $id"
+    elif [ "$url" != "$(etcd_new_url)" ]; then
+      echo "4 $id"
     fi
   done | sort)
   best=$(echo "$ranks" | grep "^${ranks%% *} ") || exit 0
@@ -151,7 +156,10 @@ etcd_leaving_id() (
 etcd_remove_member() (
   refusal_seconds=60
   id=$(etcd_leaving_id) || exit
-  [ -n "$id" ] || { echo "$leaving is no longer a member."; exit; }
+  [ -n "$id" ] || {
+    echo "$leaving is no longer a member."
+    exit
+  }
   etcd_insist "$refusal_seconds" cluster/member/remove "{\"ID\": \"$id\"}" member remove "$(printf %x "$id")" || exit
   # An alarm outlasts its member.
   [ "$(etcd_alarms)" != "$id CORRUPT" ] || etcd_disarm
@@ -196,10 +204,13 @@ etcd_first_start() (
   fi
   launch=$(etcd_launcher "$(command -v -- "$binary")")
   exec 8>"$QUORATE_DIR/etcd-join.log"
-  ( set -f; IFS='
+  (
+    set -f
+    IFS='
 '
     # shellcheck disable=SC2086
-    exec timeout "$copy_seconds" $launch ) >&8 2>&1 &
+    exec timeout "$copy_seconds" $launch
+  ) >&8 2>&1 &
   first=$!
   until etcd_has_started; do
     sleep 0.5
@@ -213,7 +224,10 @@ etcd_join() (
     folder=/etc/systemd/system/$(service_property Id).d
     mkdir -p "$folder"
     # The options of an earlier attempt are no longer among those that are lacking.
-    { echo '[Service]'; printf '%s\n' "$etcd_defaults" | sed 's/["\\]/\\&/g; s/.*/Environment="&"/'; } >>"$folder/10-member.conf"
+    {
+      echo '[Service]'
+      printf '%s\n' "$etcd_defaults" | sed 's/["\\]/\\&/g; s/.*/Environment="&"/'
+    } >>"$folder/10-member.conf"
   fi
   systemctl daemon-reload
   etcd_listed_by_peer >/dev/null
@@ -225,7 +239,10 @@ etcd_join() (
     done
     etcd_first_start
     lock=$(etcd_restore_lock) # a restore may have gone on without this host
-    [ ! -e "$lock" ] || { rm "$lock"; systemctl daemon-reload; }
+    [ ! -e "$lock" ] || {
+      rm "$lock"
+      systemctl daemon-reload
+    }
     service_restart
   fi
   service_check

@@ -15,7 +15,8 @@ etcd_peer() (
   case $url in https:*)
     cert=$(etcd_file peer-client-cert-file "$(etcd_option peer-cert-file)") key=$(etcd_file peer-client-key-file "$(etcd_option peer-key-file)")
     ca=$(etcd_file peer-trusted-ca-file)
-    if [ -z "$cert" ] && etcd_is_on peer-auto-tls; then set -- -k "$@"; fi ;;
+    if [ -z "$cert" ] && etcd_is_on peer-auto-tls; then set -- -k "$@"; fi
+    ;;
   esac
   exec curl -q -fgsS --http1.1 -m "${peer_seconds:-2}" --connect-timeout 2 --noproxy '*' ${ca:+--cacert "$ca"} ${cert:+--cert "$cert" --key "$key"} "$@" --url "$url"
 )
@@ -44,7 +45,10 @@ etcd_read_members() {
 etcd_other_urls() { printf '%s\n' "$member_lines" | awk -v own="$(etcd_own_url)" '$2 == "voter" && $3 != own { print $3 }'; }
 
 etcd_url_host() { printf '%s\n' "$1" | sed 's|^[a-z]*://||; s/:[0-9]*$//; s/[][]//g'; }
-etcd_addresses() { for name; do printf '%s\n' "$name"; getent ahosts "$name" | cut -d ' ' -f 1; done; }
+etcd_addresses() { for name; do
+  printf '%s\n' "$name"
+  getent ahosts "$name" | cut -d ' ' -f 1
+done; }
 
 # URL. Succeeds if one of the host's own addresses is in it.
 etcd_is_local() {
@@ -94,7 +98,10 @@ etcd_compare() (
   deadline=$(($(date +%s) + $1)) peer_seconds=$(($1 / 2))
   etcd_read_members || exit 0
   urls=$(etcd_other_urls)
-  [ -n "$urls" ] || { echo agrees; exit; }
+  [ -n "$urls" ] || {
+    echo agrees
+    exit
+  }
   set -f
   # shellcheck disable=SC2086
   set -- $urls
@@ -116,7 +123,8 @@ etcd_data_agrees() (
       # Old releases have no such hash, and a compaction can keep two from being comparable.
       etcd_read_members && [ -n "$(etcd_peer "$(etcd_own_url)/version" 2>&1)" ] ||
         etcd_unanswered "etcd gave no reply at its peer URL."
-      not_verified "No other member returned a hash that could be compared." ;;
+      not_verified "No other member returned a hash that could be compared."
+      ;;
   esac
 )
 

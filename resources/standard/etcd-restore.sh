@@ -93,7 +93,10 @@ etcd_snapshot_check() {
   if [ "$made_by" = 0.0.0 ]; then
     made_by=$(grep -ao 'clusterVersion3\.[0-9]\.0' "$package" | cut -c 15- | sort -V | tail -n 1)
     etcd_read_live_url
-    grep -aqF "$({ etcd_own_url; etcd_option initial-cluster; } | tr , '\n' | sed '/./!d; s/.*=//; s/.*/"&"/')" "$package" ||
+    grep -aqF "$({
+      etcd_own_url
+      etcd_option initial-cluster
+    } | tr , '\n' | sed '/./!d; s/.*=//; s/.*/"&"/')" "$package" ||
       die "The snapshot is from another cluster: it lists none of this cluster's peer URLs."
   fi
   printf '%s\n' "$made_by" "$installed" | sort -CV || die "The snapshot is from etcd $made_by, which is newer than the installed $installed."
@@ -209,7 +212,10 @@ etcd_restore_unpack() {
   status=$(etcd_snapshot status "$work/snapshot" -w json)
   bump=$((($(date -d "$started" +%s) - clock_start) * revisions_per_second - $(echo "$status" | json_flatten | value_of revision)))
   case $all_peer in
-    *revisions-fall*) set --; echo "This etcd cannot keep revisions from falling. Restart all clients after the restore." ;;
+    *revisions-fall*)
+      set --
+      echo "This etcd cannot keep revisions from falling. Restart all clients after the restore."
+      ;;
     *) set -- --mark-compacted --bump-revision $((bump > 0 ? bump : bump_default)) ;;
   esac
   ! etcd_is_database "$package" || set -- "$@" --skip-hash-check
@@ -250,11 +256,13 @@ etcd_restore_move() {
 
 # FUNCTION. Calls it for each $folder, with $work and $aside. A step that the operator gave up on may still be running.
 etcd_restore_each() {
-  { flock 0
+  {
+    flock 0
     while read -r folder; do
       work=$(etcd_restore_beside "$folder" restoring) aside=$(etcd_restore_beside "$folder" "before-$(echo "$started" | tr -d :-)")
       "$1"
-    done; } <"$QUORATE_DIR/restore-$unit"
+    done
+  } <"$QUORATE_DIR/restore-$unit"
 }
 
 etcd_restore_swap() {
@@ -304,7 +312,10 @@ etcd_restore_start() {
     echo "The snapshot was not restored. This member has its former data."
     (etcd_read_disk && etcd_has_data) || wanted=inactive
   fi
-  [ ! -e "$lock" ] || { rm "$lock"; sync "${lock%/*}"; }
+  [ ! -e "$lock" ] || {
+    rm "$lock"
+    sync "${lock%/*}"
+  }
   systemctl daemon-reload
   systemctl reset-failed -- "$unit" 2>/dev/null || true
   case $wanted in

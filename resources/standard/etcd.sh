@@ -18,12 +18,16 @@ etcd_ctl() (
     ${cert_file:+--cert "$cert_file" --key "${key_file:-$cert_file}"} "$@"
 )
 
-etcd_denied() { case $1 in *'etcdserver: '*user* | *'etcdserver: permission denied'*) ;; *) false ;; esac; }
+etcd_denied() { case $1 in *'etcdserver: '*user* | *'etcdserver: permission denied'*) ;; *) false ;; esac }
 
 # PATH ARGUMENT… Prints the JSON of the gateway, or else of etcdctl. Signing in is slow and needs the quorum, so it comes last.
 etcd_ask() (
   reply=$(etcd_http "/v3/$1" -d '{}') || exit
-  case $reply in *'"header"'* | *'for learner'*) printf '%s\n' "$reply"; exit ;; esac
+  case $reply in *'"header"'* | *'for learner'*)
+    printf '%s\n' "$reply"
+    exit
+    ;;
+  esac
   shift
   etcd_ctl_json "$@"
 )
@@ -77,7 +81,11 @@ etcd_pid() (
     exit
   fi
   for pid in $(process_list etcd); do
-    case $(process_arguments "$pid" | head -n 1) in grpc-proxy | gateway) ;; *) echo "$pid"; exit ;; esac
+    case $(process_arguments "$pid" | head -n 1) in grpc-proxy | gateway) ;; *)
+      echo "$pid"
+      exit
+      ;;
+    esac
   done
   [ -n "${unit:-}" ] && [ "$(service_property ActiveState)" = active ] && service_pid "$unit"
 )
@@ -123,7 +131,10 @@ LINES
   value=${value:-${2:-}}
 }
 
-etcd_option() { etcd_lookup "$@"; printf '%s\n' "$value"; }
+etcd_option() {
+  etcd_lookup "$@"
+  printf '%s\n' "$value"
+}
 
 etcd_lookup_file() {
   etcd_lookup "$@"
@@ -134,7 +145,10 @@ etcd_lookup_file() {
   esac
 }
 
-etcd_file() { etcd_lookup_file "$@"; printf '%s\n' "$value"; }
+etcd_file() {
+  etcd_lookup_file "$@"
+  printf '%s\n' "$value"
+}
 
 # Prints the URLs by which this host may reach the listeners, loopback first. A container may have a network of its own.
 etcd_urls() (
@@ -152,11 +166,13 @@ etcd_urls() (
 # [VERIFY-OPTION]. Prints "CERTIFICATE|KEY" for each client certificate that the CA $trusted issued and that is kept near etcd's own files.
 etcd_nearby_identities() (
   have openssl || exit 0
-  files=$({ for name in cert-file key-file trusted-ca-file peer-cert-file; do etcd_file "$name"; done
-    for name in ETCDCTL_CERT ETCDCTL_KEY; do process_path "$pid" "$(process_variable "$pid" "$name")"; done; } |
+  files=$({
+    for name in cert-file key-file trusted-ca-file peer-cert-file; do etcd_file "$name"; done
+    for name in ETCDCTL_CERT ETCDCTL_KEY; do process_path "$pid" "$(process_variable "$pid" "$name")"; done
+  } |
     sed 's|[^/]*$||' | sort -u | while read -r folder; do
-      find "$folder" -maxdepth 2 -xtype f -size -64k -exec grep -ls -e '^-----BEGIN ' {} +
-    done | sort -u | head -n "${etcd_files_max:-500}")
+    find "$folder" -maxdepth 2 -xtype f -size -64k -exec grep -ls -e '^-----BEGIN ' {} +
+  done | sort -u | head -n "${etcd_files_max:-500}")
   keys=$(echo "$files" | xargs -rd '\n' grep -ls 'PRIVATE KEY-----' | while read -r file; do
     printf '%s\n' "$(openssl pkey -passin pass: -pubout -in "$file" 2>/dev/null | cksum)=$file"
   done)
@@ -170,8 +186,14 @@ etcd_nearby_identities() (
 # COMMAND… Changes $cert_file and $key_file to the first other pair with which it succeeds.
 etcd_try_identities() {
   [ -n "$searches" ] || return
-  pair=$({ echo "$(etcd_file peer-cert-file)|$(etcd_file peer-key-file)"; etcd_nearby_identities; } | while IFS='|' read -r cert_file key_file; do
-    if "$@" </dev/null >/dev/null 2>&1; then printf '%s\n' "$cert_file|$key_file"; break; fi
+  pair=$({
+    echo "$(etcd_file peer-cert-file)|$(etcd_file peer-key-file)"
+    etcd_nearby_identities
+  } | while IFS='|' read -r cert_file key_file; do
+    if "$@" </dev/null >/dev/null 2>&1; then
+      printf '%s\n' "$cert_file|$key_file"
+      break
+    fi
   done)
   [ -n "$pair" ] && cert_file=${pair%|*} key_file=${pair#*|}
 }
@@ -182,17 +204,26 @@ etcd_connect() {
   trusted=$(etcd_file trusted-ca-file) chosen=${ca_file:-} code='' searches=
   served=$(etcd_file cert-file "$(etcd_option data-dir "$(etcd_option name default).etcd")/fixtures/client/cert.pem")
   [ -n "${cert_file:-}" ] || [ -z "$trusted" ] || searches=yes cert_file=$served key_file=${key_file:-$(etcd_file key-file)}
-  urls=${endpoint:-$(etcd_urls listen-client-urls http://127.0.0.1:2379; etcd_urls advertise-client-urls)}
+  urls=${endpoint:-$(
+    etcd_urls listen-client-urls http://127.0.0.1:2379
+    etcd_urls advertise-client-urls
+  )}
   for endpoint in $urls; do
     for ca_file in "${chosen:-$trusted}" "${chosen:-$served}" "$chosen"; do
       etcd_http /version -f >/dev/null 2>&1
       code=$?
       case $code in
         0) return 0 ;;
-        28) echo silent=yes; return 1 ;;
+        28)
+          echo silent=yes
+          return 1
+          ;;
         6 | 7 | 22 | 127) break ;;
         51 | 60 | 77) ;;
-        *) etcd_try_identities etcd_http /version -f; return ;;
+        *)
+          etcd_try_identities etcd_http /version -f
+          return
+          ;;
       esac
     done
   done

@@ -23,7 +23,7 @@ each_hook() {
 }
 
 hook_is_harmless() { [ ! -x "$1" ] || hooks_are_protected "$1"; }
-check_hooks() ( each_hook hook_is_harmless )
+check_hooks() (each_hook hook_is_harmless)
 
 hook_note_if_ignored() { [ -x "$1" ] || q_ignored="$q_ignored $1"; }
 check_ignored_hooks() {
@@ -43,7 +43,8 @@ hook_run() (
   esac || exit
   case ${q_hook_task-}:$q_hook_last in yes:after-*)
     : >"$due"
-    cleanup_task "$due" "The after-node hooks have not run. Run them when the node is healthy, then delete $due" ;;
+    cleanup_task "$due" "The after-node hooks have not run. Run them when the node is healthy, then delete $due"
+    ;;
   esac
   [ -n "$q_hook" ] || exit 0
   # shellcheck disable=SC2016 # env itself would take a name with an equals sign for a variable

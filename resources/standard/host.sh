@@ -3,7 +3,7 @@
 # shellcheck shell=sh disable=SC2154,SC2016 # settings are variables
 
 has_systemd() { [ -d /run/systemd/system ]; }
-is_occasion() { case " ${occasions-} " in *" $1 "*) ;; *) return 1 ;; esac; }
+is_occasion() { case " ${occasions-} " in *" $1 "*) ;; *) return 1 ;; esac }
 
 # Prints "tcp/PORT SERVICE" for each listening socket, except on ports that the kernel chose, of pods, and of SSH forwardings.
 host_ports() (
@@ -174,8 +174,10 @@ check_packages() (
   [ -n "$broken" ] || exit 0
   summary="The package $(echo "$broken" | paste -sd , | sed 's/,/, /g')."
   # shellcheck disable=SC2086
-  if is_occasion install && ! echo "$broken" | cut -d ' ' -f 1 | grep -vxF "$(package_family ${packages-} | cut -d ' ' -f 1
-    for file in "${package_dir:-/nonexistent}"/*.deb; do dpkg-deb --field "$file" Package 2>/dev/null || true; done)" >/dev/null; then
+  if is_occasion install && ! echo "$broken" | cut -d ' ' -f 1 | grep -vxF "$(
+    package_family ${packages-} | cut -d ' ' -f 1
+    for file in "${package_dir:-/nonexistent}"/*.deb; do dpkg-deb --field "$file" Package 2>/dev/null || true; done
+  )" >/dev/null; then
     not_verified "$summary The installation will replace it."
   fi
   (lock_seconds=0 package_wait) 2>/dev/null || die "$summary A package manager is running; wait until it has finished."

@@ -3,16 +3,21 @@
 # shellcheck shell=sh disable=SC2154,SC2016,SC2119,SC2120,SC2030,SC2031 # settings are variables
 
 package_manager() {
-  if [ "${installed_by-}" != rpm ] && [ -s /var/lib/dpkg/status ] && have apt-get; then echo apt
-  elif have dnf; then echo dnf
-  elif have zypper; then echo zypper
+  if [ "${installed_by-}" != rpm ] && [ -s /var/lib/dpkg/status ] && have apt-get; then
+    echo apt
+  elif have dnf; then
+    echo dnf
+  elif have zypper; then
+    echo zypper
   else die "This host has none of apt, dnf and zypper."; fi
 }
 
 # COMMAND… Runs it with the proxy variables of a login, which sudo and systemd drop. Those that are set stay.
 with_proxy() (
-  login=$(sed 's/^[[:space:]]*\(export  *\)\{0,1\}//; s/=["'\'']\(.*\)["'\''].*/=\1/' /etc/environment 2>/dev/null
-    timeout 10 sh -c '. /etc/profile >/dev/null; env' </dev/null 2>/dev/null) || true
+  login=$(
+    sed 's/^[[:space:]]*\(export  *\)\{0,1\}//; s/=["'\'']\(.*\)["'\''].*/=\1/' /etc/environment 2>/dev/null
+    timeout 10 sh -c '. /etc/profile >/dev/null; env' </dev/null 2>/dev/null
+  ) || true
   for name in http_proxy https_proxy ftp_proxy all_proxy no_proxy HTTP_PROXY HTTPS_PROXY FTP_PROXY ALL_PROXY NO_PROXY; do
     case $login in *"$name="*) ;; *) continue ;; esac
     value=$(printenv "$name" || printf '%s\n' "$login" | value_of "$name")

@@ -8,8 +8,14 @@ package_owner() (
   for path in "$real" "${real#/usr}"; do
     [ "$(readlink -f "$path")" = "$real" ] || continue
     name=$(dpkg-query --search "$path" 2>/dev/null | sed -n '/diversion /d; s/[:,].*//p' | head -n 1)
-    if [ -n "$name" ]; then echo "deb $name"; exit; fi
-    if name=$(rpm -qf --qf '%{NAME} ' "$path" 2>/dev/null); then echo "rpm ${name%% *}"; exit; fi
+    if [ -n "$name" ]; then
+      echo "deb $name"
+      exit
+    fi
+    if name=$(rpm -qf --qf '%{NAME} ' "$path" 2>/dev/null); then
+      echo "rpm ${name%% *}"
+      exit
+    fi
   done
   exit 1
 )
@@ -75,7 +81,10 @@ package_check() (
     deb) apt_files --print-uris ;;
     rpm) rpm -U --test --oldpackage --replacepkgs "$package_dir"/*.rpm ;;
     pip) pip_files --dry-run ;;
-    *) tarball_check; exit ;;
+    *)
+      tarball_check
+      exit
+      ;;
   esac || die "The dry run failed, and nothing was changed."
 )
 
@@ -89,8 +98,9 @@ package_install_files() (
   trial_forget
   case $installed_by in
     deb) apt_keep_holds apt_install_files ;;
-    rpm) if have dnf; then dnf_run --disablerepo='*' --setopt='disable_excludes=all,*' --disableplugin=versionlock install "$package_dir"/*.rpm
-      else zypper_run --no-remote --no-cd --no-refresh install --oldpackage --allow-unsigned-rpm "$package_dir"/*.rpm; fi ;;
+    rpm) if have dnf; then
+      dnf_run --disablerepo='*' --setopt='disable_excludes=all,*' --disableplugin=versionlock install "$package_dir"/*.rpm
+    else zypper_run --no-remote --no-cd --no-refresh install --oldpackage --allow-unsigned-rpm "$package_dir"/*.rpm; fi ;;
     pip) pip_files ;;
     *) tarball_install ;;
   esac

@@ -9,7 +9,11 @@ process_variable() { process_environment "$1" | value_of "$2"; }
 
 process_cgroup() {
   while IFS=: read -r _ q_controller q_group; do
-    case $q_controller:$q_group in :/?* | name=systemd:/?*) printf '%s\n' "$q_group"; break ;; esac
+    case $q_controller:$q_group in :/?* | name=systemd:/?*)
+      printf '%s\n' "$q_group"
+      break
+      ;;
+    esac
   done <"/proc/$1/cgroup" || true
 }
 
@@ -26,7 +30,10 @@ process_arguments() { process_command "$1" 1; }
 
 # PID OPTION… Prints the last value of an option that has any of these spellings.
 process_option() {
-  process_arguments "$1" | awk -v names=" $(shift; echo "$*") " '
+  process_arguments "$1" | awk -v names=" $(
+    shift
+    echo "$*"
+  ) " '
     wanted { value = $0; wanted = 0; next }
     { name = $0; sub(/=.*/, "", name) }
     index(names, " " name " ") { wanted = name == $0; value = substr($0, length(name) + 2) }
@@ -46,7 +53,7 @@ process_program() (
 )
 
 process_is_in_pod() {
-  while read -r q_group; do case $q_group in *kubepods*) return 0 ;; esac; done <"/proc/$1/cgroup"
+  while read -r q_group; do case $q_group in *kubepods*) return 0 ;; esac done <"/proc/$1/cgroup"
   return 1
 }
 
@@ -71,7 +78,11 @@ process_path() {
 # The system service whose control group contains it, which may be cron or a supervisor.
 process_service() {
   q_group=$(process_cgroup "$1")/
-  case $q_group in */user.slice/*) ;; *.service/*) q_group=${q_group%%.service/*}; printf '%s\n' "${q_group##*/}" ;; esac
+  case $q_group in */user.slice/*) ;; *.service/*)
+    q_group=${q_group%%.service/*}
+    printf '%s\n' "${q_group##*/}"
+    ;;
+  esac
 }
 
 # The service that exists to run it, directly or through a wrapper.
@@ -89,7 +100,10 @@ process_unit() (
 process_rank() (
   name=$(process_service "$1") user=$(process_field "$1" Uid) main=
   [ -z "$name" ] || main=$(service_pid "$name") || true
-  if [ "$main" = "$1" ]; then echo 1; exit; fi
+  if [ "$main" = "$1" ]; then
+    echo 1
+    exit
+  fi
   if [ "$(process_container "$1")" = pod ]; then
     [ "$(readlink "/proc/$1/ns/net")" = "$(readlink /proc/self/ns/net)" ] || exit
   fi
@@ -97,7 +111,8 @@ process_rank() (
     0:* | "$(id -u)":*) ;;
     */user.slice/*) exit 1 ;;
     *.service | *.service/*)
-      [ -n "$main" ] && { [ "$(process_field "$1" PPid)" = "$main" ] || [ "$(process_field "$main" Uid)" = "$user" ]; } ;;
+      [ -n "$main" ] && { [ "$(process_field "$1" PPid)" = "$main" ] || [ "$(process_field "$main" Uid)" = "$user" ]; }
+      ;;
     *) [ "$(process_cgroup "$1")" != "$(process_cgroup 1)" ] && [ -n "$(process_container "$1")" ] ;;
   esac && echo 2
 )

@@ -2,7 +2,10 @@
 # Running programs whose paths came from the host.
 # shellcheck shell=sh
 
-die() { printf '%s\n' "$*" >&2; exit 1; }
+die() {
+  printf '%s\n' "$*" >&2
+  exit 1
+}
 have() { command -v "$1" >/dev/null; }
 
 # PATH. Prints every folder, link and file on the way to it.
@@ -57,19 +60,28 @@ program_interpreter() { head -c 256 "$1" | sed -n '1s/^#! *\(\/usr\/bin\/env  *\
 
 # PROGRAM ARGUMENT… Runs it with no more rights than those of whoever could have replaced it.
 run_trusted() (
-  path=$(command -v -- "$1") || { echo "The program $1 was not found." >&2; exit 127; }
+  path=$(command -v -- "$1") || {
+    echo "The program $1 was not found." >&2
+    exit 127
+  }
   shift
   case $path in
     /proc/[0-9]*) user=$(process_field "$(echo "$path" | cut -d / -f 3)" Uid) ;;
     *) user=$(path_owner "$path" "$(command -v -- "$(program_interpreter "$path")" || echo "$path")") ;;
-  esac || { echo "$path was not run." >&2; exit 126; }
+  esac || {
+    echo "$path was not run." >&2
+    exit 126
+  }
   run_as "$user" "$path" "$@"
 )
 
 # PROGRAM NAME. Prints the path of a tool that comes with the program.
 program_beside() (
   for path in "$1" "$(readlink -f "$1")"; do
-    if [ -x "${path%/*}/$2" ]; then printf '%s\n' "${path%/*}/$2"; exit; fi
+    if [ -x "${path%/*}/$2" ]; then
+      printf '%s\n' "${path%/*}/$2"
+      exit
+    fi
   done
   command -v "$2"
 )

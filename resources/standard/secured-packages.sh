@@ -29,7 +29,10 @@ package_on_host() (
 
 deb_obtain() (
   download_seconds=60 connect_seconds=5
-  if file=$(package_on_host "$1"); then cp "$file" . && echo "Copied $file."; exit; fi
+  if file=$(package_on_host "$1"); then
+    cp "$file" . && echo "Copied $file."
+    exit
+  fi
   if with_proxy timeout "$download_seconds" apt-get -o Acquire::Retries=0 -o Acquire::http::Timeout="$connect_seconds" \
     download "$1=$(dpkg-query --showformat '${Version}' --show "$1")" >/dev/null 2>&1 && [ -n "$(find . -type f -name "$1_*.deb")" ]; then
     echo "Downloaded $1 from the repository."
@@ -92,7 +95,8 @@ deb_configuration() {
 rpm_obtainable() (
   wanted=$(rpm -q "$1")
   package_on_host "$1" >/dev/null || have rpmrebuild ||
-    if have dnf; then dnf -qC repoquery --available "$wanted" | grep -q .
+    if have dnf; then
+      dnf -qC repoquery --available "$wanted" | grep -q .
     else zypper -nq --no-refresh search -sxi -t package "$1" | grep '^i' | grep -vq '(System Packages)'; fi 2>/dev/null ||
     die "$wanted.rpm is neither on this host nor in its repositories. Copy it to $QUORATE_DIR/secured."
 )
@@ -102,8 +106,9 @@ rpm_obtain() (
   trap 'rm -rf "$fetched"' EXIT
   if ! package_on_host "$1" >/dev/null; then
     mkdir -p "$fetched"
-    if have dnf; then with_proxy timeout "$download_seconds" dnf -y --setopt='disable_excludes=all,*' --setopt=destdir="$fetched" \
-      reinstall --downloadonly "$wanted"
+    if have dnf; then
+      with_proxy timeout "$download_seconds" dnf -y --setopt='disable_excludes=all,*' --setopt=destdir="$fetched" \
+        reinstall --downloadonly "$wanted"
     else with_proxy timeout "$download_seconds" zypper -n --pkg-cache-dir "$fetched" download "$(rpm -q --qf '%{NAME}=%{EVR}' "$1")"; fi ||
       { ! have rpmrebuild || rpmrebuild --batch --directory="$fetched" "$1"; }
   fi

@@ -33,12 +33,17 @@ secured_names() (
   case $installed_by in
     deb | rpm)
       # shellcheck disable=SC2086
-      secured_state $(package_family $packages | cut -d ' ' -f 1) $(staged_names) | cut -d ' ' -f 1 | sort -u ;;
+      secured_state $(package_family $packages | cut -d ' ' -f 1) $(staged_names) | cut -d ' ' -f 1 | sort -u
+      ;;
     pip) pip_installed names $(staged_names | sort -u) ;;
     *)
-      { [ ! -f "${package-}" ] || tarball_members; echo "$program"; } | while read -r member; do
+      {
+        [ ! -f "${package-}" ] || tarball_members
+        echo "$program"
+      } | while read -r member; do
         tarball_place "$member" || true
-      done | sort -u ;;
+      done | sort -u
+      ;;
   esac
 )
 
@@ -98,7 +103,10 @@ configuration_places() (
     service_property DropInPaths | tr ' ' '\n'
     service_property EnvironmentFiles | sed 's/ (ignore_errors=[a-z]*)//'
     if pid=$(service_pid); then
-      { process_arguments "$pid"; process_environment "$pid" | grep -i '^[^=]*conf[^=]*='; } | sed 's/^[^/]*=//' | while read -r path; do
+      {
+        process_arguments "$pid"
+        process_environment "$pid" | grep -i '^[^=]*conf[^=]*='
+      } | sed 's/^[^/]*=//' | while read -r path; do
         case $path in /etc/*) echo "$path" ;; *.log | *.pid) ;; /*) [ ! -f "$path" ] || echo "$path" ;; esac
       done
       # After any other option, a folder is more likely to hold data.
@@ -139,7 +147,10 @@ configuration_includes() (
       sub(/[^\/]*$/, "", folder)
       print (word[2] ~ /^\// ? "" : folder) word[2] (word[1] ~ /dir$/ ? "/*.cnf" : "")
     } }')
-  { printf '%s\n' "$included"; printf '%s\n' "$included" | configuration_matches; } | configuration_paths |
+  {
+    printf '%s\n' "$included"
+    printf '%s\n' "$included" | configuration_matches
+  } | configuration_paths |
     while read -r place; do
       case $place in /usr/share/*) ;; *) [ -d "$place" ] || printf '%s\n' "$place" ;; esac
     done
@@ -163,10 +174,16 @@ package_secure() (
   kept=$(secured_folder "$source_version")
   secured_keep_findings || true # a full disk does not prevent the upgrade
   rm -f "$kept/reverted"
-  if secured_is_needed "$kept"; then echo "$source_version is already secured in $kept."; exit; fi
+  if secured_is_needed "$kept"; then
+    echo "$source_version is already secured in $kept."
+    exit
+  fi
   names=$(secured_names)
   # shellcheck disable=SC2086
-  reason=$(secured_possible $names 2>&1) || { echo "Not secured, so this node cannot be rolled back. $reason"; exit; }
+  reason=$(secured_possible $names 2>&1) || {
+    echo "Not secured, so this node cannot be rolled back. $reason"
+    exit
+  }
   new=$kept.new
   trap 'rm -rf "$new"' EXIT
   rm -rf "$new" && mkdir -p "$new/files" "$new/configuration" && chmod 700 "$new" && cd "$new/files" || exit
@@ -175,13 +192,17 @@ package_secure() (
     deb | rpm)
       for name in $names; do
         if [ "$installed_by" = deb ]; then deb_obtain "$name"; else rpm_obtain "$name"; fi || exit
-      done ;;
+      done
+      ;;
     pip) [ -n "$names" ] && pip_python >../python && pip_installed files $names | pip_owner tar -C / -cf - --no-recursion -T - >environment.tar ;;
     *) ln -s $names . && tar -h --hard-dereference -cf ../programs.tar -- * && rm -- * && mv ../programs.tar . ;;
   esac || die "$program could not be copied. To upgrade without a way back, skip this step."
   cd .. && echo "$names" >names && secured_state $(cat names) >state && echo "${new_revision:-$target_version}" >target || exit
   staged_names | grep -vxFf names >added || true
-  { configuration_places $(cat names); [ $# = 0 ] || readlink -m -- "$@"; } >places
+  {
+    configuration_places $(cat names)
+    [ $# = 0 ] || readlink -m -- "$@"
+  } >places
   # An included file may include others. Each pass adds at least one place that it did not have, so the loop ends.
   while included=$(configuration_includes <places) && included=$(printf %s "$included" | grep -vxFf places); do
     printf '%s\n' "$included" >>places
@@ -300,7 +321,10 @@ secured_install() (
   if [ "$installed_by" = deb ]; then
     package_dir=$kept/changed
     deb_link_changed "$kept"/files/*.deb || exit
-    [ -n "$(ls "$package_dir")" ] || { echo "The packages of $target_version are still installed."; exit 0; }
+    [ -n "$(ls "$package_dir")" ] || {
+      echo "The packages of $target_version are still installed."
+      exit 0
+    }
   fi
   if [ "$installed_by" = deb ] && ! apt_files --print-uris >/dev/null 2>&1; then
     apt_keep_holds deb_force_back $(cat "$kept/added" 2>/dev/null)

@@ -39,7 +39,11 @@ full_file_system() (
   free_kib_min=65536
   df -Pkl -x tmpfs -x devtmpfs -x squashfs -x erofs -x iso9660 -x udf -x vfat 2>/dev/null | while read -r _ _ _ free used path; do
     case $used:$path in *:/boot* | *:/snap/* | *:/sys/*) ;; 99%:* | 100%:*)
-      if [ "$free" -lt "$free_kib_min" ] && [ -w "$path" ]; then printf 'Full=%s\n' "$path"; break; fi ;;
+      if [ "$free" -lt "$free_kib_min" ] && [ -w "$path" ]; then
+        printf 'Full=%s\n' "$path"
+        break
+      fi
+      ;;
     esac
   done
 )

@@ -36,7 +36,10 @@ tarball_unpack() (
 # MEMBER. Prints the installed program that it replaces, or fails.
 tarball_place() (
   for path in "${program%/*}/${1##*/}" "$(dirname "$(readlink -f "$program")")/${1##*/}"; do
-    if [ -f "$path" ] && { [ "$path" = "$program" ] || ! package_owner "$path" >/dev/null; }; then printf '%s\n' "$path"; exit; fi
+    if [ -f "$path" ] && { [ "$path" = "$program" ] || ! package_owner "$path" >/dev/null; }; then
+      printf '%s\n' "$path"
+      exit
+    fi
   done
   exit 1
 )

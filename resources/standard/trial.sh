@@ -54,7 +54,10 @@ trial_forget() { [ -z "${package_dir-}" ] || rm -rf "$package_dir"/.unpacked.*; 
 # several times, so the copy of a staged package is used again until its files change or the host restarts.
 trial_tree() {
   q_unpacked_ratio=8
-  q_kept=$({ cat /proc/sys/kernel/random/boot_id; echo "$files" | tr '\n' '\0' | xargs -0 stat -Lc '%i %s %z'; } | cksum)
+  q_kept=$({
+    cat /proc/sys/kernel/random/boot_id
+    echo "$files" | tr '\n' '\0' | xargs -0 stat -Lc '%i %s %z'
+  } | cksum)
   q_kept=${package_dir-}/.unpacked.${q_kept%% *}
   trial=$q_kept
   [ ! -d "$q_kept" ] || return 0
@@ -72,7 +75,10 @@ trial_tree() {
 # COMMAND… Runs it with $program set to the program that will run after the restart. If the new one is not at hand, the
 # installed one can still find a fault, but cannot prove that there is none.
 with_next_program() (
-  [ -n "${package-}${target_version-}" ] || { "$@"; exit; }
+  [ -n "${package-}${target_version-}" ] || {
+    "$@"
+    exit
+  }
   if ! files=$(trial_files); then
     ! is_occasion roll-back || not_verified "The former version cannot be tried before it is installed."
     ("$@") || exit

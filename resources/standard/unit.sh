@@ -64,13 +64,20 @@ unit_values() {
   q_key=$1
   set --
   while IFS= read -r q_line; do
-    case $q_line in "$q_key=") set -- ;; "$q_key="*) q_last=${q_line#*=}; set -- "$@" "$q_last" ;; esac
+    case $q_line in "$q_key=") set -- ;; "$q_key="*)
+      q_last=${q_line#*=}
+      set -- "$@" "$q_last"
+      ;;
+    esac
   done <<LINES
 ${unit_text:-$(unit_lines)}
 LINES
   if [ $# = 0 ]; then q_last=''; else printf '%s\n' "$@"; fi
 }
-unit_value() { unit_values "$1" >/dev/null; printf '%s\n' "$q_last"; }
+unit_value() {
+  unit_values "$1" >/dev/null
+  printf '%s\n' "$q_last"
+}
 
 # [VARIABLES]. Splits standard input into words, one a line. Given NAME=VALUE lines, it also expands $NAME and ${NAME}.
 unit_words() {
@@ -100,7 +107,8 @@ unit_environment() (
   set +f
   IFS='
 '
-  lines=$(unit_values Environment | unit_words
+  lines=$(
+    unit_values Environment | unit_words
     for pattern in $(unit_values EnvironmentFile); do
       for file in ${pattern#-}; do
         [ -e "$file" ] || [ "$pattern" != "${pattern#-}" ] || die "The service $unit needs the file $file, which does not exist."
@@ -115,7 +123,8 @@ unit_environment() (
           { gsub("\001", "\"", rest); print substr($0, 1, at) rest }' "$file" ||
           fail_unknown "$file cannot be read."
       done
-    done) || exit
+    done
+  ) || exit
   printf '%s\n' "$lines" | unset=" $(unit_values UnsetEnvironment) " awk -F = 'NF { last[$1] = $0 }
     END { for (name in last) if (ENVIRON["unset"] !~ "[ \n]" name "[ \n]") print last[name] }'
 )
@@ -125,13 +134,24 @@ unit_command() { unit_value ExecStart | sed 's/^[-+!]*//' | unit_words "${1-$(un
 
 # Prints the words that run a command as the service's user, with its groups and in its folder.
 unit_prefix() (
-  { unit_values User; user=${q_last:-root}; unit_values Group; group=$q_last; unit_values WorkingDirectory; folder=$q_last; } >/dev/null
+  {
+    unit_values User
+    user=${q_last:-root}
+    unit_values Group
+    group=$q_last
+    unit_values WorkingDirectory
+    folder=$q_last
+  } >/dev/null
   ids=$(id -G "$user" 2>/dev/null) || die "The service $unit runs as the user $user, who does not exist."
   observe setpriv --version >/dev/null || exit
   groups=''
   for name in $(unit_values SupplementaryGroups); do ids="$ids $(getent group "$name" | cut -d : -f 3)"; done
   for name in $ids; do groups=$groups${groups:+,}$name; done
-  case $folder in /*) ;; *'~') folder=$(getent passwd "$user" | cut -d : -f 6) ;; *) folder=${folder#?}; [ -d "$folder" ] || folder=/ ;; esac
+  case $folder in /*) ;; *'~') folder=$(getent passwd "$user" | cut -d : -f 6) ;; *)
+    folder=${folder#?}
+    [ -d "$folder" ] || folder=/
+    ;;
+  esac
   printf '%s\n' setpriv --reuid "$user" --regid "${group:-${ids%% *}}" --groups "$groups" -- env -C "$folder"
 )
 

@@ -48,7 +48,8 @@ need_basic_tools() (
     'tr x y' uniq 'xargs echo' 'date +%s' 'id -u' 'uname -n' 'wc -l' \
     'findmnt -n /proc' 'getent passwd root' 'mountpoint /proc' 'systemctl show -p Version'; do
     # shellcheck disable=SC2086 # a program and its arguments
-    reply=$($command 2>/dev/null <<INPUT
+    reply=$(
+      $command 2>/dev/null <<INPUT
 /
 INPUT
     ) && [ -n "$reply" ] && continue
@@ -70,7 +71,10 @@ watch_unknowns() (
   export q_unknowns="$1"
   shift
   set +e
-  (set -e; "$@")
+  (
+    set -e
+    "$@"
+  )
   status_unless_unknown $?
 )
 

@@ -42,16 +42,23 @@ apt_planned() (
     name=${file##*/}
     case $wanted in *" ${name%%_*} "*) ;; *) rm -f "$file" ;; esac
   done
-  automatic=$(apt-mark showauto; echo "$planned_updates" | awk '$2 == "-" { print $1 }')
+  automatic=$(
+    apt-mark showauto
+    echo "$planned_updates" | awk '$2 == "-" { print $1 }'
+  )
   apt_keep_holds apt_install_files || exit
   [ -z "$automatic" ] || apt-mark auto $automatic >/dev/null
 )
 
 updates_download() (
   package_dir=$QUORATE_DIR/updates
-  [ -n "${planned_updates-}" ] || { echo "No update is planned."; exit; }
+  [ -n "${planned_updates-}" ] || {
+    echo "No update is planned."
+    exit
+  }
   left=$(updates_left) && rm -rf "$package_dir" && mkdir -p "$package_dir" && cd "$package_dir" || exit
-  if [ -z "$left" ]; then :
+  if [ -z "$left" ]; then
+    :
   elif [ "$(package_manager)" = apt ]; then
     chown _apt . 2>/dev/null || true # apt downloads as this user
     set -- apt_run download $(updates_arguments "$left")
@@ -93,7 +100,10 @@ patch_os() (
     repository_refresh && pending=$(updates_pending '' "$held") || exit
     planned_updates=$(echo "$pending" | sed -n 's/^ready=//p')
   fi
-  conflicts=$(echo "$planned_updates" | cut -d ' ' -f 1 | grep -xF "$(echo "$held" | cut -d ' ' -f 1; apt-mark showhold 2>/dev/null)" | xargs)
+  conflicts=$(echo "$planned_updates" | cut -d ' ' -f 1 | grep -xF "$(
+    echo "$held" | cut -d ' ' -f 1
+    apt-mark showhold 2>/dev/null
+  )" | xargs)
   [ -z "$conflicts" ] || die "The plan updates packages that are held back: $conflicts. Create a new plan; the action's field updates must hold them too."
   updates_install || exit
   # The poll looks only for this file.

@@ -47,7 +47,10 @@ excluded_lines() (
 # HELD. Like updates_pending, but for the operator's choice: $q_excluded and $q_security_only.
 updates_chosen() (
   held=$1
-  [ -z "${q_excluded-}" ] || held=$(echo "$1"; packages_installed | excluded_lines)
+  [ -z "${q_excluded-}" ] || held=$(
+    echo "$1"
+    packages_installed | excluded_lines
+  )
   pending=$(updates_pending '' "$held") || exit
   if [ -n "${q_security_only-}" ]; then
     fixes=$(echo "$pending" | awk '/^ready=.* security$/ && $2 != "-" { print substr($0, 7) }')

@@ -60,9 +60,15 @@ apt_updates() (
   echo "$plan" | sed -En 's/^Inst ([^ :]+)[^(]*\(([^ ]+) (.*)\[([^]]+)\]\).*/\1 \4 \2 \3/p' |
     awk '{ id = $1 " " $2 " " $3; print id, "ready"; $1 = ""; if (/[Ss]ecurity/) print id, "security" }'
   # An update that needs a held package, or is still being phased in, is not blocked.
-  held=$(echo "$held" | cut -d ' ' -f 1; apt-mark showhold)
+  held=$(
+    echo "$held" | cut -d ' ' -f 1
+    apt-mark showhold
+  )
   for name in $(echo "$plan" | awk '!/^ / { kept = /kept back/; next } kept'); do
-    { echo "$name"; apt-get -s --ignore-hold --allow-change-held-packages install "$name" 2>/dev/null | awk '/^(Inst|Remv) / { print $2 }'; } |
+    {
+      echo "$name"
+      apt-get -s --ignore-hold --allow-change-held-packages install "$name" 2>/dev/null | awk '/^(Inst|Remv) / { print $2 }'
+    } |
       grep -xF "$held" >/dev/null || apt-cache policy "$name" | grep '(phased' >/dev/null ||
       awk -v name="${name%:*}" '$1 == name { $4 = "blocked"; print }' "$pins/offered"
   done
@@ -88,7 +94,10 @@ dnf_updates() (
 zypper_updates() (
   echo "$held" | awk 'NF { print "type: package\nmatch_type: exact\nsolvable_name: " $1 "\n" }' >"$pins/list" || exit
   [ ! -f /etc/zypp/locks ] || cat /etc/zypp/locks >>"$pins/list" || exit
-  { cat /etc/zypp/zypp.conf 2>/dev/null || true; printf '\n[main]\nlocksfile.path = %s\n' "$pins/list"; } >"$pins/zypp.conf" || exit
+  {
+    cat /etc/zypp/zypp.conf 2>/dev/null || true
+    printf '\n[main]\nlocksfile.path = %s\n' "$pins/list"
+  } >"$pins/zypp.conf" || exit
   zypper_run repos >/dev/null || die "This host has no package repository, so it cannot be patched."
   set -- zypper_run --no-refresh
   { { [ -n "$only" ] || "$@" --xmlout list-updates --all; } && "$@" --xmlout list-patches --category security &&
@@ -96,7 +105,10 @@ zypper_updates() (
   sed -i 's/></>\n</g' "$pins/xml" || exit
   patches=$(sed -n '/kind="patch"/s/.*<update .*name="\([^"]*\)".*/\1/p' "$pins/xml")
   fixed=$([ -z "$patches" ] || "$@" info --conflicts -t patch $patches) || exit
-  { echo "$fixed"; cat "$pins/xml"; } | awk '
+  {
+    echo "$fixed"
+    cat "$pins/xml"
+  } | awk '
     function field(key) { return match($0, " " key "=\"[^\"]*") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 3) : "" }
     NF > 2 && $(NF - 1) == "<" { fixed[$(NF - 2)] }
     /<to-/ { wanted = /<to-(upgrade|install)/ }
@@ -125,7 +137,10 @@ updates_pending() (
 
 # Prints why the host needs a reboot. Debian itself does not ask for one after a new kernel or library.
 reboot_reason() (
-  if reboot_needed; then echo 'An update has asked for it.'; exit; fi
+  if reboot_needed; then
+    echo 'An update has asked for it.'
+    exit
+  fi
   find /boot -maxdepth 1 -type f -name 'vmlinu*' -newerct "@$(awk '$1 == "btime" { print $2 }' /proc/stat)" \
     -printf '%f was installed after the last boot.\n' -quit 2>/dev/null | grep . && exit
   names=$(grep -lsE ' r-xp .* /(usr|lib[^/]*|s?bin|opt)/.* \(deleted\)$' /proc/[0-9]*/maps | sed 's/maps$/cgroup/' |
@@ -141,7 +156,10 @@ index_facts() (
     said=$(lock_seconds=60 repository_refresh 2>&1) || error=$(printf '%s\n' "$said" |
       awk '/^[EW]: |[Ee]rror|is invalid/ && !cause { cause = $0 } { last = $0 } END { print cause ? cause : last }')
     { mkdir -p "$QUORATE_DIR" && printf %s "$error" >"$record"; } 2>/dev/null || true
-    [ -z "$error" ] || { printf '%s\n' "stale=$error"; exit; }
+    [ -z "$error" ] || {
+      printf '%s\n' "stale=$error"
+      exit
+    }
   fi
   newest=$(find "$record" /var/lib/apt/lists/*_Packages* /var/lib/apt/lists/*Release /var/cache/*dnf*/*/repodata \
     /var/cache/zypp/raw/*/repodata -prune -printf '%C@ %p\n' 2>/dev/null | sort -n | tail -n 1)

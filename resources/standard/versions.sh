@@ -94,6 +94,9 @@ try_downloaded() (
 check_holds() (
   [ "$installed_by" = deb ] || not_applicable
   held=$(observe dpkg-query --show --showformat '${db:Status-Want} ${Package}\n' | sed -n 's/^hold //p' | grep .) || not_applicable
-  held=$({ package_family $packages; printf '%s\n' "${planned_updates-}"; } | cut -d ' ' -f 1 | sort -u | grep -xFe "$held" | xargs)
+  held=$({
+    package_family $packages
+    printf '%s\n' "${planned_updates-}"
+  } | cut -d ' ' -f 1 | sort -u | grep -xFe "$held" | xargs)
   [ -z "$held" ] || die "apt holds $held. The upgrade overrides the hold, and then sets it again."
 )

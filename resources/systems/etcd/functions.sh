@@ -95,7 +95,12 @@ data_state() {
   read_kept
   case $running:$state in stopped:* | *:diverged) keep_seconds=$recheck_seconds ;; esac
   if [ -z "$state" ] || [ $((uptime - at)) -ge "$keep_seconds" ]; then
-    ( umask 077; exec 3>"$kept.lock" </dev/null >/dev/null 2>&1; flock -n 3 || exit 0; examine_data & )
+    (
+      umask 077
+      exec 3>"$kept.lock" </dev/null >/dev/null 2>&1
+      flock -n 3 || exit 0
+      examine_data &
+    )
     flock -w "$wait_seconds" "$kept.lock" true || true
     read_kept
   fi
@@ -142,7 +147,8 @@ check_v2_data() (
   case $said in
     *'No custom content found'*) ;;
     *'custom content'*)
-      die "The member holds v2 data, with which etcd 3.6 does not start. Migrate and delete it first." ;;
+      die "The member holds v2 data, with which etcd 3.6 does not start. Migrate and delete it first."
+      ;;
     *) fail_unknown "etcdutl check v2store failed: $(printf '%s\n' "$said" | tail -n 1)" ;;
   esac
 )
@@ -153,11 +159,13 @@ upgrade_is_supported() (
   case $running:$target_version in
     3.4.*:3.5*)
       [ "$kind" != learner ] || not_applicable # it refuses the question, which the voters answer for the cluster
-      ! uses_authentication || die "etcd does not support a rolling upgrade from 3.4 to 3.5 while user authentication is on." ;;
+      ! uses_authentication || die "etcd does not support a rolling upgrade from 3.4 to 3.5 while user authentication is on."
+      ;;
     3.5.*:3.6*)
       etcd_read_disk
       ! etcd_is_on enable-v2 || die "enable-v2 is set, but etcd 3.6 has no v2 API. Migrate its clients and data first."
-      check_v2_data ;;
+      check_v2_data
+      ;;
     *) not_applicable ;;
   esac
 )
@@ -183,14 +191,20 @@ successor() (
     [ -z "$http_endpoint" ] || client=${client%:*}:${http_endpoint##*:}
     code=0
     (endpoint=$client http_endpoint=$client serves_reads) >/dev/null 2>&1 </dev/null || code=$?
-    if [ "$code" = 0 ]; then echo "1 $id"; break; fi
+    if [ "$code" = 0 ]; then
+      echo "1 $id"
+      break
+    fi
     (http_endpoint=$client etcd_http /version -f) >/dev/null 2>&1 || echo "2 $id"
   done | sort | sed 's/. //; q'
 )
 
 move_leader() (
   self=$(leading_id)
-  [ -n "$self" ] || { echo "This member no longer leads."; exit 0; }
+  [ -n "$self" ] || {
+    echo "This member no longer leads."
+    exit 0
+  }
   next=$(successor "$self")
   [ -n "$next" ] || [ -z "${new_leader-}" ] || die "The chosen member does not serve clients or has other data, so the leadership was not moved."
   [ -n "$next" ] || die "No other voting member serves clients and has the same data, so the leadership was not moved."

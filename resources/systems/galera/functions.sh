@@ -14,7 +14,10 @@ check_socket() (
 )
 
 sql() {
-  if starts_on_demand && ! service_pid >/dev/null; then echo "MariaDB is not running." >&2; return 1; fi
+  if starts_on_demand && ! service_pid >/dev/null; then
+    echo "MariaDB is not running." >&2
+    return 1
+  fi
   timeout "${sql_seconds:-3}" mariadb -NBe "$1"
 }
 
@@ -87,11 +90,18 @@ find_galera() (
   # shellcheck disable=SC2086
   facts=$(service_facts ${unit:-$service_units})
   unit=$(printf '%s\n' "$facts" | value_of unit)
-  case $facts in '') exit 0 ;; *garb*) printf '%s\n' "$facts"; exit ;; esac
+  case $facts in '') exit 0 ;; *garb*)
+    printf '%s\n' "$facts"
+    exit
+    ;;
+  esac
   options=$(read_options && printf '%s\n' "$options") || true
   grep -qs libgalera "/proc/$(service_pid)/maps" || is_on wsrep-on || exit 0
   printf '%s\n' "$facts"
-  { printf '%s\n' "$options"; provider_options; } | awk -F = -v data="$(readlink "/proc/$(service_pid)/cwd")" '
+  {
+    printf '%s\n' "$options"
+    provider_options
+  } | awk -F = -v data="$(readlink "/proc/$(service_pid)/cwd")" '
     BEGIN { use["ssl-cert"] = "server"; use["ssl-ca"] = "CA"; use["socket.ssl_cert"] = "peer"; use["socket.ssl_ca"] = "peer CA" }
     $1 in use && $2 != "" { file[$1] = ($2 ~ /^\// ? "" : data "/") $2 }
     END { for (name in file) print "certificate=" use[name] "|" file[name] }' | sort
@@ -121,10 +131,13 @@ validate_options() (
   plugins=$(ask_server 'set session wsrep_on = 0; select group_concat(distinct dl separator ";") from mysql.plugin' | grep -vx NULL) || true
   messages=$([ -z "${trial:-}" ] || find "$trial/tree" -path '*/english/errmsg.sys' | sed 's|/english/.*||; q')
   # shellcheck disable=SC2086 # one option a word
-  said=$(exec 3>&1; {
-    isolated "$program" $arguments --datadir=/dev/shm --skip-log-error ${plugins:+"--plugin-load-add=$plugins"} \
-      ${messages:+"--lc-messages-dir=$messages"} --help --verbose || echo "status $?" >&2
-  } 2>&3 | sed -n 's/^datadir .*/options listed/p')
+  said=$(
+    exec 3>&1
+    {
+      isolated "$program" $arguments --datadir=/dev/shm --skip-log-error ${plugins:+"--plugin-load-add=$plugins"} \
+        ${messages:+"--lc-messages-dir=$messages"} --help --verbose || echo "status $?" >&2
+    } 2>&3 | sed -n 's/^datadir .*/options listed/p'
+  )
   if error=$(printf '%s\n' "$said" | grep -vF '[Warning]' | grep -m 1 'unknown \(variable\|option\)\|while setting\|in config file\|defaults handling\|requires an arg'); then
     case $said in *"Can't open shared library"*) not_verified "A plugin could not be loaded for the test: ${error#*] }" ;; esac
     die "MariaDB would not start: ${error#*] }"
@@ -170,8 +183,10 @@ check_dump_space() {
 
 # A failed installation may have left a program that does not run, so the package is asked too.
 installed_series() {
-  { run_trusted "$program" --no-defaults --version | sed -n 's/.* Ver //p'
-    if [ "$installed_by" = rpm ]; then rpm -q --qf '%{VERSION}\n' -- "${packages%% *}"
+  {
+    run_trusted "$program" --no-defaults --version | sed -n 's/.* Ver //p'
+    if [ "$installed_by" = rpm ]; then
+      rpm -q --qf '%{VERSION}\n' -- "${packages%% *}"
     else dpkg-query --show --showformat '${source:Upstream-Version}\n' -- "${packages%% *}"; fi
   } 2>/dev/null | grep -oE '^[0-9]+\.[0-9]+' | grep -m 1 . || fail_unknown "$program did not report its version."
 }

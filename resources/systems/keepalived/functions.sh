@@ -37,7 +37,10 @@ vrrp_configuration() (
 
 # Sorted, so that all nodes agree on the first. A stopped keepalived may have left those of its configuration behind.
 vrrp_addresses() {
-  if [ -n "$virtual_address" ]; then printf '%s\n' "$virtual_address"; return; fi
+  if [ -n "$virtual_address" ]; then
+    printf '%s\n' "$virtual_address"
+    return
+  fi
   { vrrp_state || vrrp_configuration "$config_file" | sed -n '/^virtual_ipaddress/,/^}/s/^/Address=/p'; } |
     sed -n 's/^Address=\([0-9a-fA-F]*[.:][0-9a-fA-F.:]*\).*/\1/p' | grep -iv ^fe80: | sort -uV | paste -sd ' '
 }
@@ -54,7 +57,10 @@ vrrp_each() (
 
 # Prints ADDRESS=here, unknown or what proxy_ask prints. The request crosses the network, as a client's does.
 vrrp_ask_owner() {
-  here=$(ip -o address show to "$vip") || { echo "$vip=unknown"; return; }
+  here=$(ip -o address show to "$vip") || {
+    echo "$vip=unknown"
+    return
+  }
   if [ -n "$here" ]; then echo "$vip=here"; else echo "$vip=$(proxy_ask_twice "$vip")"; fi
 }
 
@@ -68,7 +74,11 @@ vrrp_hand_over() (
   systemctl stop -- "$keepalived_unit"
   deadline=$(($(date +%s) + wait_seconds))
   until fault=$(vrrp_handed_over); do
-    [ "$(date +%s)" -lt "$deadline" ] || { echo "$fault"; vrrp_start; die "$fault keepalived was started again."; }
+    [ "$(date +%s)" -lt "$deadline" ] || {
+      echo "$fault"
+      vrrp_start
+      die "$fault keepalived was started again."
+    }
     sleep 0.2
   done
 )
@@ -174,7 +184,10 @@ proxy_fails_partly() (
 # shellcheck disable=SC2046 # three words
 proxy_ask() (
   set -f
-  [ "$port" != - ] || { echo unprobed; exit; }
+  [ "$port" != - ] || {
+    echo unprobed
+    exit
+  }
   case $1 in *:*) host="[$1]" ;; *) host=$1 ;; esac
   scheme=http
   set -- $(proxy_request http "$host")
@@ -183,19 +196,49 @@ proxy_ask() (
       secure=$(echo "$2" | sed -En 's|^-https://[^/]*:([0-9]+)(/.*)?$|\1|p' | grep .) || secure=443
       if [ -n "$(ss -Hltn "sport = :$secure")" ]; then
         reply=$(port=$secure proxy_request https "$host")
-        case $reply in [1-5]*) port=$secure scheme=https; set -- "${reply%% *}" - 0 ;; esac
-      fi ;;
-    400:* | 000:-:5[256]) reply=$(proxy_request https "$host"); case $reply in [1-5]* | *' 28') scheme=https; set -- "${reply%% *}" - "${reply##* }" ;; esac ;;
+        case $reply in [1-5]*)
+          port=$secure scheme=https
+          set -- "${reply%% *}" - 0
+          ;;
+        esac
+      fi
+      ;;
+    400:* | 000:-:5[256])
+      reply=$(proxy_request https "$host")
+      case $reply in [1-5]* | *' 28')
+        scheme=https
+        set -- "${reply%% *}" - "${reply##* }"
+        ;;
+      esac
+      ;;
   esac
-  if [ -n "${sample-}" ] && [ "$1" != 000 ] && flaw=$(proxy_fails_partly "$scheme" "$host"); then echo "responds:$port $flaw"; exit; fi
+  if [ -n "${sample-}" ] && [ "$1" != 000 ] && flaw=$(proxy_fails_partly "$scheme" "$host"); then
+    echo "responds:$port $flaw"
+    exit
+  fi
   case $1:$3 in
     50[0234]:*) why="returns HTTP $1" ;;
-    [1-5]* | *:[018]) echo responds; exit ;;
+    [1-5]* | *:[018])
+      echo responds
+      exit
+      ;;
     *:5[256])
       idle_seconds=0.3 status=0
       greeting=$(curl -q -gs -m "$idle_seconds" --noproxy '*' "telnet://$host:$port" </dev/null) || status=$?
-      case $status:$greeting in 0: | 56:) why="closes every connection" ;; 1:) echo "declines:$port"; exit ;; *) echo responds; exit ;; esac ;;
-    *) echo "silent:$port"; exit ;;
+      case $status:$greeting in 0: | 56:) why="closes every connection" ;; 1:)
+        echo "declines:$port"
+        exit
+        ;;
+      *)
+        echo responds
+        exit
+        ;;
+      esac
+      ;;
+    *)
+      echo "silent:$port"
+      exit
+      ;;
   esac
   if [ -z "$http_host${http_path#/}" ] && haproxy_port_facts | grep -qx selective; then echo "declines:$port"; else echo "fails:$port $why"; fi
 )
@@ -212,13 +255,16 @@ proxy_ask_as_client() { echo "$vip=$(request_seconds=0.9 proxy_ask "$vip")"; }
 # address, so there, and if the proxy declines, HAProxy's own health checks ($backends) decide.
 proxy_ask_own() (
   case $vip in *:*) loopback=::1 any='[::]' own="[$vip]" ;; *) loopback=127.0.0.1 any=0.0.0.0 own=$vip ;; esac
-  if [ "$port" = - ] || [ -n "$(ip -o address show to "$vip")" ]; then result=$(sample=yes proxy_ask_twice "$vip")
-  elif ss -Hltn "sport = :$port" | grep -qF -e " $own:" -e " $own%" -e " $any%" -e " *%"; then result=declines:$port
+  if [ "$port" = - ] || [ -n "$(ip -o address show to "$vip")" ]; then
+    result=$(sample=yes proxy_ask_twice "$vip")
+  elif ss -Hltn "sport = :$port" | grep -qF -e " $own:" -e " $own%" -e " $any%" -e " *%"; then
+    result=declines:$port
   else result=$(proxy_ask_twice "$loopback"); fi
   case $result in declines:*)
     port=${result#*:}
     states=$(haproxy_port_facts | sed -n 's/^to:/backend:/p' | while read -r name; do printf '%s\n' "$backends" | value_of "$name"; done)
-    case $states in *up*) result=responds ;; *unchecked*) ;; *down*) result="fails:$port has no backend" ;; esac ;;
+    case $states in *up*) result=responds ;; *unchecked*) ;; *down*) result="fails:$port has no backend" ;; esac
+    ;;
   esac
   echo "$vip=$result"
 )
@@ -252,7 +298,10 @@ proxy_facts() (
   process_facts "$pid"
   name=$(cat "/proc/$pid/comm")
   ss -Hltnp | grep -F "(\"$name\"," | grep -oE '[^ ]+:[0-9]+ ' | sed 's/^/listens=/; s/ $//'
-  if [ "$name" = nginx ]; then nginx_certificates; else haproxy_certificates; haproxy_routes | awk '$3 == "stats" { print "stats=" $2 }'; fi
+  if [ "$name" = nginx ]; then nginx_certificates; else
+    haproxy_certificates
+    haproxy_routes | awk '$3 == "stats" { print "stats=" $2 }'
+  fi
 )
 
 # PROGRAM. A deb file's revision counts, because security updates change nothing else. The program may not know all of it.
@@ -263,7 +312,8 @@ proxy_version() (
       # shellcheck disable=SC3013 # every shell has -ef
       if [ "$1" -ef "$program" ] && packaged=$(dpkg-query --show --showformat '${Version}' -- "${packages%% *}"); then
         case ${packaged#*:} in "${version:-none}"*) version=$packaged ;; esac
-      fi ;;
+      fi
+      ;;
     deb:*) ;;
     *) version=${version%%-*} ;;
   esac
@@ -272,7 +322,10 @@ proxy_version() (
 
 # Prints the files and folders that HAProxy reads.
 haproxy_files() (
-  pid=${pid:-$(service_pid)} || { echo /etc/haproxy/haproxy.cfg; exit; }
+  pid=${pid:-$(service_pid)} || {
+    echo /etc/haproxy/haproxy.cfg
+    exit
+  }
   process_arguments "$pid" | awk 'last == "-f" || rest; { last = $0 } $0 == "--" { rest = 1 }'
 )
 
@@ -355,12 +408,17 @@ nginx_configuration() (
 # HAProxy's configuration may use the variables of its service.
 proxy_validate() (
   case ${program##*/} in
-    nginx*) file=$(nginx_file); set -- -qt ${file:+-c "$file"} ;;
-    *) set -- -c
+    nginx*)
+      file=$(nginx_file)
+      set -- -qt ${file:+-c "$file"}
+      ;;
+    *)
+      set -- -c
       for file in $(haproxy_files); do set -- "$@" -f "$file"; done
       for name in $(haproxy_configuration | grep -oE '\$\{?[A-Z_][A-Z_0-9]*' | tr -d '{$' | grep -v '^\(LD_\|PATH$\)' | sort -u); do
         if value=$(process_variable "$(service_pid)" "$name" | grep .); then export "$name=$value"; fi
-      done ;;
+      done
+      ;;
   esac
   # A valid configuration may get no word at all, so the program first shows that it runs.
   [ -n "$(run_trusted "$program" -v 2>&1)" ] || fail_unknown "$program does not report its version."
@@ -392,7 +450,8 @@ proxy_can_listen() (
     grep -qx 1 "/proc/sys/net/$family/ip_nonlocal_bind" || die "$needs, which is not set."
     case " $actions " in *' reboot '*)
       grep -qsE "^[ -]*net.$family.ip_nonlocal_bind *= *1" /etc/sysctl.conf /etc/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf ||
-        die "$needs, which no file in /etc/sysctl.d sets at boot." ;;
+        die "$needs, which no file in /etc/sysctl.d sets at boot."
+      ;;
     esac
   done
 )
@@ -438,7 +497,8 @@ proxy_reload() (
   [ "$signal" = HUP ] || [ "$installed_by" = container ] || [ "$(proxy_version "/proc/$pid/exe")" = "$(proxy_version "$program")" ] ||
     die "A reload would change the version of HAProxy. Use keepalived-upgrade first."
   before=$(process_children "$pid")
-  if [ -n "$unit" ] && [ "$(service_property CanReload)" = yes ]; then systemctl reload -- "$unit"
+  if [ -n "$unit" ] && [ "$(service_property CanReload)" = yes ]; then
+    systemctl reload -- "$unit"
   else [ -n "$before" ] && kill -s "$signal" "$pid"; fi || die "The proxy could not be reloaded."
   deadline=$(($(date +%s) + reload_seconds))
   until [ -z "$before" ] || process_children "$pid" | grep -qvxFe "$before"; do

@@ -10,7 +10,10 @@ joined() { awk 'NF && !seen[$0]++ { printf "%s%s", gap, $0; gap = ", " }'; }
 # FILE FIELD
 kubeconfig_field() {
   while read -r q_field q_value; do
-    [ "$q_field" != "$2:" ] || { printf '%s\n' "$q_value"; return; }
+    [ "$q_field" != "$2:" ] || {
+      printf '%s\n' "$q_value"
+      return
+    }
   done <"$1"
   return 1
 }
@@ -22,7 +25,10 @@ kubeconfig_pem() {
 
 # FILE OPTION… Runs openssl on a certificate, or on that of a kubeconfig.
 read_certificate() {
-  case $1 in *.conf) kubeconfig_pem "$1" client-certificate ;; *) cat "$1" ;; esac | { shift; openssl x509 -noout "$@"; }
+  case $1 in *.conf) kubeconfig_pem "$1" client-certificate ;; *) cat "$1" ;; esac | {
+    shift
+    openssl x509 -noout "$@"
+  }
 }
 
 # URL OPTION… Asks as the kubelet, or as $identity. A worker may have no kubectl, and curl starts ten times as fast.
@@ -58,7 +64,10 @@ cluster_setting() { cluster_configuration | yaml_flatten | value_of "$1"; }
 manifest_flag() { sed -n "s/^ *- [\"']\{0,1\}--$2=\([^\"']*\).*/\1/p" "/etc/kubernetes/manifests/$1.yaml" | tail -n 1 | grep . || printf '%s\n' "${3-}"; }
 
 # In the order in which kubeadm restarts them.
-static_pods() { [ "$etcd_place" != pod ] || echo etcd; printf 'kube-%s\n' apiserver controller-manager scheduler; }
+static_pods() {
+  [ "$etcd_place" != pod ] || echo etcd
+  printf 'kube-%s\n' apiserver controller-manager scheduler
+}
 
 # SECONDS COMMAND… Fails with the last attempt's output.
 eventually() (
@@ -97,8 +106,10 @@ find_etcd() {
   endpoint=$(for url in $urls; do
     ! addresses_of "$url" | grep -qxF "$(ip -o address | awk '{ sub(/\/.*/, "", $4); print $4 }')" || echo "$url"
   done | head -n 1)
-  if [ -e "$pki/etcd/peer.crt" ] && [ -e /etc/kubernetes/manifests/etcd.yaml ]; then etcd_place=pod
-  elif [ -n "$endpoint" ]; then etcd_place=service
+  if [ -e "$pki/etcd/peer.crt" ] && [ -e /etc/kubernetes/manifests/etcd.yaml ]; then
+    etcd_place=pod
+  elif [ -n "$endpoint" ]; then
+    etcd_place=service
   else etcd_place=elsewhere; fi
   endpoint=${endpoint:-$(echo "$urls" | head -n 1)}
 }
@@ -145,7 +156,10 @@ kubeadm_facts() (
     awk '/^---/ { if (wanted) exit; text = "" } { text = text $0 "\n" } /^kind: *UpgradeConfiguration/ { wanted = 1 } END { if (wanted) print text }' "$file"
   done 2>/dev/null | yaml_flatten | awk -F = '/\.patches\.directory=/ { print "patches=" $2 }
     /\.ignorePreflightErrors\./ && !seen[$2]++ { print "ignore-preflight-errors=" (list = list (list ? "," : "") $2) }'
-  { kubelet_certificate; ls -d "$pki"/*ca.crt "$pki"/etcd/ca.crt 2>/dev/null; } | sed 's/^/certificate=/'
+  {
+    kubelet_certificate
+    ls -d "$pki"/*ca.crt "$pki"/etcd/ca.crt 2>/dev/null
+  } | sed 's/^/certificate=/'
   if [ -e /etc/kubernetes/controller-manager.conf ]; then
     echo kind=control-plane
     leaf_certificates | sed 's/^/certificate=/'
@@ -158,7 +172,10 @@ kubeadm_facts() (
 
 # Prints NAME=ok or NAME=REASON for each component, and then looks for the most common cause of a failure.
 component_health() (
-  ask() { printf '%s=%s\n' "$1" "$(shift; "$@" 2>&1 | grep -v '^\[+\]' | head -n 1)"; }
+  ask() { printf '%s=%s\n' "$1" "$(
+    shift
+    "$@" 2>&1 | grep -v '^\[+\]' | head -n 1
+  )"; }
   lines=$(
     [ "$kubelet_port" = 0 ] || ask kubelet curl -q -sS -m 2 --noproxy '*' "http://127.0.0.1:$kubelet_port/healthz" &
     if is_control_plane; then # the last two sign their own certificates; naming a CA only saves loading all others
@@ -192,9 +209,12 @@ probe_api() (
   ask() { api_get "$server/api/v1/nodes/$node_name" -f -m "$1" -o /dev/null && echo 0 || echo $?; }
   {
     ask 1.8 &
-    sleep 0.7 && echo 1 2>/dev/null && { ask 1.1 & ask 1.1; } & # echo fails once the reader has ended
+    sleep 0.7 && echo 1 2>/dev/null && {
+      ask 1.1 &
+      ask 1.1
+    } & # echo fails once the reader has ended
   } | {
-    while read -r code; do case $code in 0 | 126 | 127) exit "$code" ;; esac; done
+    while read -r code; do case $code in 0 | 126 | 127) exit "$code" ;; esac done
     exit 1
   }
 )
@@ -229,7 +249,10 @@ blocking_budgets() {
       $value}}{{end}}{{range .spec.tolerations}} {{or .key "*"}}{{end}}{{"\n"}}{{end}}' | grep -v '^DaemonSet \|^Node ') || continue
     if [ "$allowed" = 0 ]; then
       [ -z "$refused" ] || echo "$namespace/$name allows no disruption"
-    elif [ "$(echo "$pods" | wc -l)" -gt "$allowed" ] && ! echo "$pods" | { read -r _ wanted tolerated; has_other_node "$wanted" "$tolerated"; }; then
+    elif [ "$(echo "$pods" | wc -l)" -gt "$allowed" ] && ! echo "$pods" | {
+      read -r _ wanted tolerated
+      has_other_node "$wanted" "$tolerated"
+    }; then
       echo "$namespace/$name needs its pods to move, but no other node takes them"
     fi
   done
@@ -255,7 +278,10 @@ drain_for_work() {
   [ "$cordoned" = true ] || set_cordon true '"true"'
   evict_pods --timeout "${drain_seconds}s" && return
   end_drain
-  die "The node could not be drained within $drain_seconds s. $(refused=yes; blocking_budgets | joined)"
+  die "The node could not be drained within $drain_seconds s. $(
+    refused=yes
+    blocking_budgets | joined
+  )"
 }
 
 # UNSCHEDULABLE ANNOTATION, as JSON
@@ -340,8 +366,11 @@ flatten_file() { json_flatten <"$1" || observe_list cat "$1" | yaml_flatten; }
 check_kubelet_settings() (
   shared=$(config_map kubelet-config kubelet | yaml_flatten)
   for file in "${patches:-/nonexistent}"/kubeletconfiguration* /var/lib/kubelet/instance-config.yaml; do
-    [ ! -f "$file" ] || shared=$(printf '%s\n' "$shared"; flatten_file "$file" |
-      awk '/^[0-9]+\.path=/ { path = substr($0, index($0, "=") + 2); gsub("/", ".", path) } { sub(/^[0-9]+\.value/, path); print }')
+    [ ! -f "$file" ] || shared=$(
+      printf '%s\n' "$shared"
+      flatten_file "$file" |
+        awk '/^[0-9]+\.path=/ { path = substr($0, index($0, "=") + 2); gsub("/", ".", path) } { sub(/^[0-9]+\.value/, path); print }'
+    )
   done
   lost=$(lines_lost "$shared" "$(observe cat /var/lib/kubelet/config.yaml | yaml_flatten)" |
     grep -vE '=(0s)?$|^logging.*=0$|^containerRuntimeEndpoint=|^resolvConf=/run/systemd/resolve/resolv.conf$' | changed_names)
@@ -368,7 +397,10 @@ check_removed_apis() (
 # COMMAND… Runs it with $program set to the downloaded kubeadm.
 with_next_kubeadm() (
   program=$(command -v kubeadm)
-  [ "$("$program" version -o short)" != "v$target_version" ] || { "$@"; exit; }
+  [ "$("$program" version -o short)" != "v$target_version" ] || {
+    "$@"
+    exit
+  }
   for_kubeadm with_next_program "$@"
 )
 
@@ -506,7 +538,10 @@ has_image() { { crictl -r "$(runtime_socket)" inspecti "$1" || ctr -n k8s.io ima
 pull_images() (
   wanted=$(kubeadm_images list | grep .) || die "The new kubeadm did not list its images."
   is_control_plane || wanted=$(echo "$wanted" | grep -E '/(pause|kube-proxy|coredns):')
-  for image in $wanted; do has_image "$image" || { kubeadm_images pull; exit; }; done
+  for image in $wanted; do has_image "$image" || {
+    kubeadm_images pull
+    exit
+  }; done
   echo "The images are on this host."
 )
 
@@ -552,7 +587,10 @@ etcd_can_stop() (
 )
 
 move_leader() (
-  [ "$(etcd_field leader)" = "$(etcd_field header.member_id)" ] || { echo "This member no longer leads."; exit; }
+  [ "$(etcd_field leader)" = "$(etcd_field header.member_id)" ] || {
+    echo "This member no longer leads."
+    exit
+  }
   others=$(other_members) && members_are_healthy $others || exit
   etcd_change maintenance/transfer-leadership "{\"targetID\": \"${others%%=*}\"}" move-leader "$(printf %x "${others%%=*}")"
 )
@@ -584,7 +622,10 @@ while_quorum_is_safe() (
     members_are_healthy $others || {
       kill -s STOP "$child"
       ! is_untouched || eventually "$patience_seconds" members_are_healthy $others ||
-        { kill -s KILL "$child"; die "Error: another etcd member has failed, so kubeadm was stopped before it restarted this one."; }
+        {
+          kill -s KILL "$child"
+          die "Error: another etcd member has failed, so kubeadm was stopped before it restarted this one."
+        }
       kill -s CONT "$child"
     }
     sleep 0.2
@@ -706,7 +747,10 @@ renew_kubelet_certificate() (
 # No quorum check can pass now, so this restarts no etcd member. etcd and the API server read their certificates at each handshake.
 renew_expired() (
   expired=$(expired_certificates)
-  [ -n "$expired" ] || { echo "No certificate has expired on this host."; exit; }
+  [ -n "$expired" ] || {
+    echo "No certificate has expired on this host."
+    exit
+  }
   [ -z "$(external_authorities)" ] || die "The CA is external, so kubeadm cannot renew the certificates."
   save_configuration "renewal-$(date -u +%FT%H%M%S)"
   # kubeadm cannot read the cluster's configuration now. It takes the names from the old certificates.

@@ -13,7 +13,10 @@ api_get() { mss_kubectl get --raw "$1"; }
 # Prints a path from which the staged installer can run. On a noexec mount, neither it nor what it unpacks beside itself could.
 mss_installer() {
   chmod 744 "$package"
-  [ ! -x "$package" ] || { printf '%s\n' "$package"; return; }
+  [ ! -x "$package" ] || {
+    printf '%s\n' "$package"
+    return
+  }
   set -- "/opt/opentext/quorate-installer/${package##*/}"
   install -D -m 744 "$package" "$1" && printf '%s\n' "$1"
 }
@@ -113,7 +116,8 @@ mss_ssd() (
     0) echo "$device is a solid-state disk." ;;
     1)
       ! systemd-detect-virt -q || not_verified "$device is a virtual disk. Check in your hypervisor that it is stored on SSDs."
-      die "$device is a rotating disk." ;;
+      die "$device is a rotating disk."
+      ;;
     *) not_verified "The type of the storage ($device) cannot be read." ;;
   esac
 )
@@ -158,8 +162,10 @@ mss_packages() (
   ! have zypper || set -- "$@" apparmor-parser
   offered='' lacking='' IFS=/
   for names; do
-    if mss_has_package $names; then :
-    elif mss_can_get_package $names; then offered="$offered, $names"
+    if mss_has_package $names; then
+      :
+    elif mss_can_get_package $names; then
+      offered="$offered, $names"
     else lacking="$lacking, $names"; fi
   done
   [ -z "$lacking" ] || die "Neither installed nor in the repositories' indexes: ${lacking#, }."
@@ -179,7 +185,10 @@ mss_zone() { firewall-cmd --get-zone-of-interface="$(ip -o route show default | 
 # The tests of the ports show what any firewall does between the nodes.
 mss_firewall() (
   if ! firewall-cmd -q --state 2>/dev/null; then
-    ! { ! have nft || observe_list nft list ruleset; ! have iptables || observe_list iptables -S; } | grep -v 'KUBE-\|kubernetes' | grep -iwE 'drop|reject' >/dev/null ||
+    ! {
+      ! have nft || observe_list nft list ruleset
+      ! have iptables || observe_list iptables -S
+    } | grep -v 'KUBE-\|kubernetes' | grep -iwE 'drop|reject' >/dev/null ||
       not_verified "The host filters packets without firewalld. Check that it admits 10.42.0.0/16 and 10.43.0.0/16."
     echo "firewalld is not running."
     exit
@@ -215,7 +224,10 @@ mss_free_ports() {
 mss_optional_ports() (
   ports='3000 8001'
   mss_is_installed || mss_need_unused "$ports" || exit
-  firewall-cmd -q --state 2>/dev/null || { echo "firewalld is not running. Other firewalls were not checked."; exit; }
+  firewall-cmd -q --state 2>/dev/null || {
+    echo "firewalld is not running. Other firewalls were not checked."
+    exit
+  }
   zone=$(mss_zone)
   closed=$(for port in $ports; do firewall-cmd -q ${zone:+"--zone=$zone"} --query-port="$port/tcp" || echo "$port"; done | paste -sd ' ')
   [ -z "$closed" ] || die "firewalld does not list these ports as open: $closed."
@@ -264,7 +276,10 @@ mss_udp() (
   for ip in $(echo "$peers" | cut -d ' ' -f 2); do
     timeout "$(mss_port_seconds)" bash -c 'while :; do echo "$2" >"/dev/udp/$0/$1"; sleep 1; done' "$ip" $port "$node" >/dev/null 2>&1 &
   done
-  mss_may_listen udp $port || { wait; not_verified "UDP port $port is in use, so it cannot be tested."; }
+  mss_may_listen udp $port || {
+    wait
+    not_verified "UDP port $port is in use, so it cannot be tested."
+  }
   heard=$(timeout "$(mss_port_seconds)" systemd-socket-activate -d -l "0.0.0.0:$port" sh -c 'exec cat <&3' 2>/dev/null) || [ $? = 124 ] ||
     not_verified "Cannot listen on UDP port $port."
   silent=$(echo "$peers" | cut -d ' ' -f 1 | grep -vxF -e "$heard" | paste -sd ' ')

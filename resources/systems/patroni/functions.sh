@@ -20,8 +20,11 @@ patroni_option() (
 '
   for key; do
     value=
-    for line in $configuration; do case $line in "$key="*) value=${line#*=} ;; esac; done
-    [ -z "$value" ] || { printf '%s\n' "$value"; exit; }
+    for line in $configuration; do case $line in "$key="*) value=${line#*=} ;; esac done
+    [ -z "$value" ] || {
+      printf '%s\n' "$value"
+      exit
+    }
   done
   exit 1
 )
@@ -42,7 +45,11 @@ patroni_connect() (
   for ca_file in "$authority" ${served:+"" "$served"}; do
     for endpoint; do
       patroni_api -o /dev/null --url "$endpoint/liveness" 2>/dev/null
-      case $? in 0) printf '%s\n' "endpoint=$endpoint" "ca-file=$ca_file"; exit ;; 28) exit ;; esac
+      case $? in 0)
+        printf '%s\n' "endpoint=$endpoint" "ca-file=$ca_file"
+        exit
+        ;;
+      28) exit ;; esac
     done
   done
 )
@@ -71,11 +78,16 @@ patroni_database() (
   server=$(sed 's/ .*//; q' "$data/postmaster.opts")
   printf '%s\n' "bin-dir=${server%/*}"
   package_owner "$server" | sed 's/.* /postgresql-package=/'
-  { printf '%s\n' "$configuration" | sed -n 's/^postgresql\.[a-z_]*\.//p'; cat "$data/postgresql.auto.conf"; } |
+  {
+    printf '%s\n' "$configuration" | sed -n 's/^postgresql\.[a-z_]*\.//p'
+    cat "$data/postgresql.auto.conf"
+  } |
     sed -n "s/^recovery_min_apply_delay *= *'\{0,1\}0*[1-9].*/delayed=yes/p"
-  configuration=$configuration$(printf '\nssl_cert_file=server.crt\nssl_key_file=server.key\n'
+  configuration=$configuration$(
+    printf '\nssl_cert_file=server.crt\nssl_key_file=server.key\n'
     sed -En "s/^\s*(ssl[a-z_]*)[ =]+'?([^'#]*[^'#[:space:]])?.*/\1=\2/p" "$folder/postgresql.base.conf" "$(patroni_file postgresql.custom_conf)" \
-      "$folder/postgresql.conf" "$data/postgresql.auto.conf")
+      "$folder/postgresql.conf" "$data/postgresql.auto.conf"
+  )
   patroni_option ssl | grep -qixE 'on|true|yes|1' || exit 0
   url=postgresql://$(patroni_listener postgresql.listen | sed '/:[0-9]*$/!s/$/:5432/') replica=postgresql.authentication.replication
   printf 'certificate=PostgreSQL %s\n' "server|$url" "CA|$(postgres_file ssl_ca_file)" \
@@ -89,8 +101,10 @@ patroni_database() (
 
 # NAME. Prints the service that is set up to run this program. The package alone, without a configuration, does not count.
 patroni_stopped_unit() (
-  { systemctl show --all -p Id --value "*$1*.service"
-    grep -lsE "^ExecStart=.*[/ ]$1( |\$)" /etc/systemd/system/*[!@].service /lib/systemd/system/*[!@].service; } | grep -o '[^/]*$' | sort -u |
+  {
+    systemctl show --all -p Id --value "*$1*.service"
+    grep -lsE "^ExecStart=.*[/ ]$1( |\$)" /etc/systemd/system/*[!@].service /lib/systemd/system/*[!@].service
+  } | grep -o '[^/]*$' | sort -u |
     while read -r name; do
       file=$(service_property ExecStart "$name" | sed -n "s|.*argv.*[/ ]$1 \([^ ]*\).*|\1|p")
       case $1:$file in *:) false ;; patroni:/*) [ -e "$file" ] ;; *) [ -n "$(service_property WantedBy "$name")" ] ;; esac && echo "${name%.service}"
@@ -112,8 +126,10 @@ patroni_facts() (
   if [ -n "$pid" ]; then
     process_facts "$pid"
     path=${program:-$(process_program "$pid")} file=$(process_path "$pid" "$(process_arguments "$pid" | grep -m 1 '^[^-]')")
-    case ${path##*/} in *python*) path=$(program_beside "$(head -zn 1 "/proc/$pid/cmdline" | tr -d '\0')" patroni)
-      printf '%s\n' "program=$path" "installed-by=$(program_origin "$path" | sed 's/ /\npackages=/')" ;;
+    case ${path##*/} in *python*)
+      path=$(program_beside "$(head -zn 1 "/proc/$pid/cmdline" | tr -d '\0')" patroni)
+      printf '%s\n' "program=$path" "installed-by=$(program_origin "$path" | sed 's/ /\npackages=/')"
+      ;;
     esac
     configuration=$(patroni_configuration "$pid" "$file")
     dcs=$(printf '%s\n' "$configuration" | sed -En 's/^(etcd3?|consul|zookeeper|exhibitor|kubernetes|raft)\..*/\1/p' | sort | head -n 1)
@@ -132,13 +148,19 @@ patroni_facts() (
   fi
   [ "${dcs%3}" = etcd ] || exit 0
   found=$(patroni_etcd "$etcd_endpoint" etcd_find)
-  [ -n "$found" ] || { echo "etcd-stopped=$(patroni_stopped_unit etcd)"; exit; }
+  [ -n "$found" ] || {
+    echo "etcd-stopped=$(patroni_stopped_unit etcd)"
+    exit
+  }
   # The etcd on this host may serve something else.
   ours=$(patroni_voters "$urls" 2>/dev/null | value_of header.cluster_id)
   configuration=$found
   etcd_ca_file=$(patroni_option ca-file) etcd_cert_file=$(patroni_option cert-file) etcd_key_file=$(patroni_option key-file)
   own=$(patroni_voters "$(patroni_option endpoint)" 2>/dev/null | value_of header.cluster_id)
-  [ "${ours:-$own}" = "${own:-$ours}" ] || { echo etcd-unrelated=yes; exit; }
+  [ "${ours:-$own}" = "${own:-$ours}" ] || {
+    echo etcd-unrelated=yes
+    exit
+  }
   printf '%s\n' "$found" | sed 's/|trusted-by=/&etcd /; s/^certificate=/&etcd /; t; s/^/etcd-/'
 )
 
@@ -155,7 +177,10 @@ patroni_voters() (
   status=1 deadline=$(($(date +%s) + 3))
   for url in $1; do
     reply=$(patroni_etcd "$url" etcd_members) || case $? in 1) reply=$(patroni_etcd "$url" etcd_http /v2/members -f) ;; *) false ;; esac &&
-      { printf '%s\n' "$reply" | json_flatten; exit; }
+      {
+        printf '%s\n' "$reply" | json_flatten
+        exit
+      }
     [ $? != 22 ] || status=22
     [ "$(date +%s)" -lt "$deadline" ] || break
   done
@@ -277,7 +302,14 @@ postgres_run() (
 postgres_query() (
   connect_seconds=4 query_seconds=${2:-2}
   [ -e "$data/postmaster.pid" ] || [ ! -x "$data" ] || die "PostgreSQL is not running."
-  { read -r _; read -r _; read -r _; read -r number; read -r socket; read -r host; } <"$data/postmaster.pid" || exit
+  {
+    read -r _
+    read -r _
+    read -r _
+    read -r number
+    read -r socket
+    read -r host
+  } <"$data/postmaster.pid" || exit
   case $host in '*' | 0.0.0.0 | ::) host=localhost ;; esac
   case $(patroni_option postgresql.listen) in *,127.0.0.1* | *,localhost*) host=localhost ;; esac
   case $(patroni_option postgresql.use_unix_socket) in [tTyY]* | on) host=${socket:-$host} ;; esac
@@ -309,12 +341,18 @@ patroni_stop_former_primary() (
   [ "$kind" != witness ] || exit 0
   [ "$installed_by" != container ] || die "PostgreSQL runs in a container. Stop that container."
   patroni_read || die "$config_file names no data folder that contains a database."
-  postgres_runs_as_primary || { echo "No primary runs on this node."; exit 0; }
+  postgres_runs_as_primary || {
+    echo "No primary runs on this node."
+    exit 0
+  }
   leader=$(patroni_ctl_with_store list -f tsv | awk -F '\t' 'NR == 1 { for (i = 1; i <= NF; i++) at[$i] = i; next }
     $at["Role"] == "Leader" && $at["State"] == "running" { print $at["Member"] }')
   [ -n "$leader" ] && [ -n "$member_name" ] ||
     die "Patroni's store does not confirm another running primary, so this one was left alone. If you are sure, run \"systemctl kill --signal KILL $unit\" here."
-  [ "$leader" != "$member_name" ] || { echo "This node holds the leader lock, and was left alone."; exit 0; }
+  [ "$leader" != "$member_name" ] || {
+    echo "This node holds the leader lock, and was left alone."
+    exit 0
+  }
   # shellcheck disable=SC2046 # numbers
   kill -s KILL $(process_tree "$postmaster") $(service_pid) 2>/dev/null || true
   systemctl stop -- "$unit"
@@ -328,7 +366,8 @@ patroni_service() (
   if postgres_runs_as_primary; then echo Primary=yes; fi
   [ "$(stat -f -c %a "$data")" != 0 ] || echo Full=yes
   case $pooler in '' | none) ;; *)
-    postgres_accepts "$(echo "$pooler" | sed -E 's/^(\*|0\.0\.0\.0|\[::\]):/localhost:/')" 2 >/dev/null || echo Pooler=down ;;
+    postgres_accepts "$(echo "$pooler" | sed -E 's/^(\*|0\.0\.0\.0|\[::\]):/localhost:/')" 2 >/dev/null || echo Pooler=down
+    ;;
   esac
   waiting="from pg_stat_activity where wait_event = 'SyncRep' and query_start < now() - interval '$stuck_seconds s'"
   clients="(select count(*) from pg_stat_activity where backend_type = 'client backend' and application_name <> 'quorate')"
@@ -338,17 +377,26 @@ patroni_service() (
     'Free=' || current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int - $clients,
     'Standby=' || pg_is_in_recovery(), 'Clients=' || $clients, 'Limit=' || current_setting('max_connections'),
     'Fresh=' || (pg_last_xact_replay_timestamp() > now() - interval '$fresh_seconds s'), 'Waiting=' || (select min(pid) $waiting)])") ||
-    { [ -e "$data/postmaster.pid" ] || printf '%s\n' "Error=$(postgres_error)"; exit 1; }
+    {
+      [ -e "$data/postmaster.pid" ] || printf '%s\n' "Error=$(postgres_error)"
+      exit 1
+    }
   printf '%s\n' "$facts"
-  case $facts in *Waiting=[0-9]*) sleep "$stuck_seconds"; postgres_query "select 'Stuck=yes' $waiting and pid = ${facts##*Waiting=}" ;; esac
+  case $facts in *Waiting=[0-9]*)
+    sleep "$stuck_seconds"
+    postgres_query "select 'Stuck=yes' $waiting and pid = ${facts##*Waiting=}"
+    ;;
+  esac
 )
 
 # Prints the last error of the past minute that is not about a client, from the journal or else from PostgreSQL's own log.
 postgres_error() (
   logs=$(postgres_setting log_directory 2>/dev/null) || true
   case $logs in /*) ;; *) logs=$data/${logs:-log} ;; esac
-  { find "$logs/" -maxdepth 1 -type f -user "$owner" -mmin -1 -exec tail -qn 50 {} + 2>/dev/null || true
-    journalctl -q -o cat -n 500 --since -1min -u "$unit"; } |
+  {
+    find "$logs/" -maxdepth 1 -type f -user "$owner" -mmin -1 -exec tail -qn 50 {} + 2>/dev/null || true
+    journalctl -q -o cat -n 500 --since -1min -u "$unit"
+  } |
     grep -vE 'the database system is|terminating |connection to|could not (connect|receive|send)|authentication|no pg_hba' |
     awk '/LOG: +(invalid|unrecognized|syntax error|could not bind)/ { detail = $0; sub(/.*LOG: +/, ": ", detail) }
       sub(/.*(FATAL|PANIC|CRITICAL)(: +|,[0-9A-Z]*,)/, "") { error = $0 detail; detail = "" } END { print substr(error, 1, 400) }'
@@ -366,7 +414,8 @@ patroni_await_start() (
       *failed* | crashed | stopped)
         if [ "$now" -ge $((${failed:=$now} + failing_seconds)) ] && patroni_read && error=$(postgres_error | grep .); then
           die "PostgreSQL did not start. It reported: $error"
-        fi ;;
+        fi
+        ;;
     esac
     sleep 0.5
   done
@@ -387,7 +436,10 @@ patroni_ask_each() (
   format=$1 in_turn_seconds=1
   shift
   [ $# -gt 0 ] || exit 0
-  for url; do shift; set -- "$@" -o /dev/null --url "$url"; done
+  for url; do
+    shift
+    set -- "$@" -o /dev/null --url "$url"
+  done
   patroni_api --parallel --parallel-immediate -w "$format\n" "$@" 2>/dev/null ||
     [ $? != 2 ] || patroni_api -m "$in_turn_seconds" -w "$format\n" "$@" 2>/dev/null || true
 )
@@ -432,7 +484,10 @@ patroni_successor() (
     patroni_members | grep '^[12] ' | while read -r _ _ url address name; do
       [ "${new_leader:-$name}" = "$name" ] || continue
       if printf '%s\n' "$streaming" | grep -qxFe "$name" && patroni_in_sync "$url" &&
-        { [ ! -x "$bin/pg_isready" ] || postgres_accepts "$address" 2 >&2; }; then printf '%s\n' "$name"; break; fi
+      { [ ! -x "$bin/pg_isready" ] || postgres_accepts "$address" 2 >&2; }; then
+        printf '%s\n' "$name"
+        break
+      fi
     done | grep .; do
     [ "$(date +%s)" -lt "$deadline" ] || die "No replica${new_leader:+ named $new_leader} is in sync, accepts connections and is allowed to take over. The primary was left alone."
     sleep 1
@@ -444,7 +499,10 @@ patroni_successor() (
 patroni_switchover() (
   [ "$kind" != witness ] || exit 0
   status=$(patroni_api -o /dev/null -w '%{http_code}' --url "$endpoint/leader")
-  [ "$status" = 200 ] || { echo "This node is no longer the primary."; exit 0; }
+  [ "$status" = 200 ] || {
+    echo "This node is no longer the primary."
+    exit 0
+  }
   postgres_checkpoint
   all=$(patroni_members)
   candidate=$(patroni_successor)
@@ -569,7 +627,7 @@ patroni_reload() (
 )
 
 patroni_responds() { patroni_api -o /dev/null --url "$endpoint/liveness"; }
-postgres_responds() ( patroni_read && postgres_query 'select 1' )
+postgres_responds() (patroni_read && postgres_query 'select 1')
 patroni_store_responds() { patroni_voters "$etcd_endpoint"; }
 patroni_store_has_peers() { patroni_etcd "$etcd_endpoint" etcd_check_own_peer && patroni_etcd "$etcd_endpoint" etcd_check_peers; }
 
@@ -617,7 +675,10 @@ patroni_check_copy() (
   patroni_need_running
   [ "$(patroni_status pause)" != true ] || die "Patroni is in maintenance mode, in which it creates no replica."
   patroni_read_data_folder
-  methods=$({ printf '%s\n' "$configuration"; patroni_ask config; } |
+  methods=$({
+    printf '%s\n' "$configuration"
+    patroni_ask config
+  } |
     sed -n 's/^postgresql\.create_replica_methods*\.[0-9]*=//p')
   [ "${methods:-basebackup}" = basebackup ] ||
     not_verified "Patroni copies with $(echo "$methods" | xargs), which cannot be tried."
@@ -635,7 +696,8 @@ patroni_check_copy() (
   printf '%s\n' "$tablespaces" | grep ^/ | while read -r place; do
     case $(realpath -m "$place")/ in
       "$(realpath -m "$data")"/*)
-        die "pg_basebackup cannot copy the primary, because its tablespace $place is inside the data folder." ;;
+        die "pg_basebackup cannot copy the primary, because its tablespace $place is inside the data folder."
+        ;;
     esac
     run_as "${owner:-$(service_property User)}" test -w "$(existing_path "$place")" ||
       die "PostgreSQL cannot create the tablespace $place."
@@ -776,8 +838,14 @@ postgres_reads_settings() (cd / && run_as "$owner" "$program" -D "$settings_fold
 postgres_updates() (
   server=$(postgres_package) && patroni_read || exit
   postgres_is_current >/dev/null 2>&1 || echo restart=yes
-  [ -z "${version-}" ] || { list_changes_to "$version" "$server"; exit; }
-  facts=$(list_updates_of "$server") || { printf '%s\n' "$facts" | grep '^stale='; exit 1; }
+  [ -z "${version-}" ] || {
+    list_changes_to "$version" "$server"
+    exit
+  }
+  facts=$(list_updates_of "$server") || {
+    printf '%s\n' "$facts" | grep '^stale='
+    exit 1
+  }
   printf '%s\n' "$facts"
   # On Red Hat's systems, the package has the same name in every major version.
   next=$(printf '%s\n' "$facts" | awk -v name="ready=$server" '$1 == name { sub(/.*:/, "", $3); print $3 }')
@@ -787,7 +855,8 @@ postgres_updates() (
 # A shutdown has to write whatever has changed since the last checkpoint, and clients wait meanwhile.
 postgres_checkpoint() (
   checkpoint_seconds=300
-  if patroni_read && postgres_query checkpoint "$checkpoint_seconds"; then echo "The checkpoint is complete."
+  if patroni_read && postgres_query checkpoint "$checkpoint_seconds"; then
+    echo "The checkpoint is complete."
   else echo "No checkpoint could be made, so the shutdown may take longer."; fi
 )
 
@@ -811,9 +880,15 @@ postgres_extensions() (
   databases=$(postgres_query 'select datname from pg_database where datallowconn and not pg_is_in_recovery()') || exit
   [ -z "$databases" ] || printf '%s\n' "$databases" | while IFS= read -r database; do
     found=$(postgres_query "select string_agg(format('%s %s to %s', name, installed_version, default_version), ', ') $outdated" "$update_seconds" "$database") ||
-      { [ "$1" != true ] || exit 1; printf '%s\n' "The extensions in $database were not checked."; }
+      {
+        [ "$1" != true ] || exit 1
+        printf '%s\n' "The extensions in $database were not checked."
+      }
     [ -n "$found" ] || continue
-    [ "$1" = true ] || { printf '%s\n' "Extensions that can be updated in $database: $found"; continue; }
+    [ "$1" = true ] || {
+      printf '%s\n' "Extensions that can be updated in $database: $found"
+      continue
+    }
     postgres_query "do 'declare n name; begin for n in select name $outdated loop execute format(''alter extension %I update'', n); end loop; end'" \
       "$update_seconds" "$database" || exit
     printf '%s\n' "Updated in $database: $found"
