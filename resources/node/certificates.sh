@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Prints certificates as PEM. core/platform/described/certificate/FoundCertificates.cpp explains the exit statuses to the user.
+# Prints certificates as PEM. core/platform/described/certificate/FoundCertificates.cpp explains the exit
+# statuses to the user.
 # shellcheck shell=sh
 
 # Passes on complete certificate blocks and nothing else, because the input may also hold a private key.
@@ -24,7 +25,8 @@ q_served_certificates() { # SECONDS HOST PORT [STARTTLS PROTOCOL] [SERVER NAME]
   timeout "$1" openssl s_client -showcerts -connect "$q_server:$3" ${4:+-starttls "$4"} ${5:+-servername "$5"} 2>/dev/null | q_certificate_blocks
 }
 
-# HOST FILE. Fails for a virtual address that another host has at present. A container, whose FILE is under /proc, has its own address.
+# HOST FILE. Fails for a virtual address that another host has at present.
+# A container, whose FILE is under /proc, has its own address.
 q_own_address() {
   case $2 in /proc/*) return 0 ;; esac
   if ip -o route get "$1" 2>/dev/null | grep -qv ^local; then return 6; fi
@@ -41,7 +43,8 @@ q_previous_certificates() {
   [ -n "$q_saved" ] && printf '%s\n' "$q_saved" && q_file_certificates "$q_saved/old-file"
 }
 
-# REPLACEMENT COUNT. Of the other replacements, removes the keys that were never installed, and keeps the latest COUNT that changed a file.
+# REPLACEMENT COUNT. Of the other replacements, removes the keys that were never installed, and keeps the latest COUNT
+# that changed a file.
 q_tidy_replacements() {
   q_own=$1 q_kept=$2
   cd "$QUORATE_DIR/certificates" || return

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Runs one action on a node, detached from the connection: job.sh FOLDER BOOT-ID BYTES. The folder holds:
-#   environment  a pipe with BYTES of shell code and a full stop. That code may contain secrets, which a pipe keeps off the disk.
+#   environment  a pipe with BYTES of shell code and a full stop. That code may contain secrets, which a pipe keeps
+#              off the disk.
 #   claim      a link to BOOT-ID:PID. Only one process can create it, and nothing runs before it is on disk.
-#   result.N   the exit status of run.sh, or "check" or "package" if one of those failed. It is made by renaming an empty
-#              file, which also works on a full disk.
+#   result.N   the exit status of run.sh, or "check" or "package" if one of those failed. It is made by renaming an
+#              empty file, which also works on a full disk.
 #   output     what the job printed. At 4 MiB it becomes output.previous; the very first part stays as output.first.
 # Its variables start with q_, which those of a definition cannot. Its search path and language come from session.sh.
 # shellcheck shell=sh disable=SC2154 # variables.sh sets the rest
@@ -49,8 +50,9 @@ perform() {
   [ -z "$q_said" ] || printf '%s\n' "$q_said"
 }
 
-# dd passes on what it reads at once, so the output can be shown live. When the disk is full, the rest is discarded, and the
-# action goes on. The dd of uutils must write to a pipe: it empties a file when nothing more comes, or with notrunc holds the last read back.
+# dd passes on what it reads at once, so the output can be shown live. When the disk is full, the rest is discarded, and
+# the action goes on. The dd of uutils must write to a pipe: it empties a file when nothing more comes, or with notrunc
+# holds the last read back.
 record() {
   while before=$(wc -c <output) && dd bs=65536 count=64 | cat >>output; do
     size=$(wc -c <output)

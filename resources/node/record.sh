@@ -55,7 +55,8 @@ q_refuse_epoch() {
   return 1
 }
 
-# EPOCH… Fails if the host has a higher epoch. The lock stays with the caller, so none can be stored before it has acted.
+# EPOCH… Fails if the host has a higher epoch.
+# The lock stays with the caller, so none can be stored before it has acted.
 # Only a take-over that has won a majority gets here, so it also replaces a rival's equal number.
 q_fence() {
   q_lock || return

@@ -42,8 +42,9 @@ q_df() {
 
 q_is_full() { [ "$(q_df | awk 'NR == 2 { print $4 }')" = 0 ]; }
 
-# Answers are joined into a pipeline: they run at the same time, and each waits for the end of its predecessor before it prints to
-# descriptor 3. That needs no temporary file. A program that ends an answer keeps the pipe open as descriptor 4.
+# Answers are joined into a pipeline: they run at the same time, and each waits for the end of its predecessor before it
+# prints to descriptor 3. That needs no temporary file. A program that ends an answer keeps the pipe open as
+# descriptor 4.
 
 q_print_in_turn() { # MARKER NAME; the predecessor is descriptor 5
   read -r _ <&5
@@ -68,7 +69,8 @@ q_probe_start() {
   q_dir=$q_lease_dir/probe.$1 q_untaken=0 q_previous=''
   read -r q_from _ </proc/uptime && mkdir -p "$q_dir" || return
   {
-    # Linux may share out the processors by session (autogroup). Beside our polls and checks, a request would time out on a busy host.
+    # Linux may share out the processors by session (autogroup).
+    # Beside our polls and checks, a request would time out on a busy host.
     q_apart=$(command -v setsid)
     while [ "$q_untaken" -lt "$q_untaken_max" ]; do
       { sleep "$q_interval" || sleep 1; } &
@@ -137,7 +139,8 @@ q_facts() { # MARKER SYSTEM
   q_df
 }
 
-# ---- The pulse, which is taken between polls. It starts no program. If one of its lines disappears, the host is polled.
+# ---- The pulse, which is taken between polls. It starts no program.
+# If one of its lines disappears, the host is polled.
 
 q_cgroups=/sys/fs/cgroup
 [ ! -d "$q_cgroups/systemd/system.slice" ] || q_cgroups=$q_cgroups/systemd
@@ -275,7 +278,8 @@ q_start() { # ID JOB.SH VARIABLES RUN CHECK ENVIRONMENT
   done
 }
 
-# FILE. A job with a result still has to record its last output. The wait is limited, as a daemon may hold the pipe for good.
+# FILE. A job with a result still has to record its last output.
+# The wait is limited, as a daemon may hold the pipe for good.
 q_is_recent() {
   q_output_seconds=10
   q_at=$(stat -c %Z "$1" 2>/dev/null || stat -f %c "$1") && q_age=$(($(date +%s) - q_at)) &&

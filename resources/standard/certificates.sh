@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Installs what Quorate has staged for the $replacement. Each folder pair-N has the paths `file` and `key`, the label `use`, the
-# listeners `served`, chain.pem and key.pem. Each ca-N has `file`, both.pem and final.pem. Old files are kept as old-file and old-key.
+# Installs what Quorate has staged for the $replacement. Each folder pair-N has the paths `file` and `key`, the label
+# `use`, the listeners `served`, chain.pem and key.pem. Each ca-N has `file`, both.pem and final.pem. Old files are kept
+# as old-file and old-key.
 # shellcheck shell=sh disable=SC2154,SC2030,SC2031,SC2015 # parameters are variables
 
 certificates_enter() {
@@ -19,7 +20,8 @@ pem_target() (
   printf '%s\n' "$path"
 )
 
-# pair|ca COMMAND… Runs it in each such folder, with $file and $key, until it fails. A file without a separate key is its own $key.
+# pair|ca COMMAND… Runs it in each such folder, with $file and $key, until it fails.
+# A file without a separate key is its own $key.
 certificates_each() (
   prefix=$1
   shift
@@ -57,8 +59,8 @@ pem_settle() (
   sync "${file%/*}" "${key%/*}" && rm -rf "${file%/*}/.quorate-swap" "${key%/*}/.quorate-swap"
 )
 
-# CERTIFICATE [KEY]. Puts their contents into $file and $key. Two files cannot be renamed at once, so both briefly become links
-# through one further link, which is then switched. Wherever this is interrupted, the two match.
+# CERTIFICATE [KEY]. Puts their contents into $file and $key. Two files cannot be renamed at once, so both briefly
+# become links through one further link, which is then switched. Wherever this is interrupted, the two match.
 # shellcheck disable=SC2094 # pem_stage writes another file
 pem_swap() (
   swap=${file%/*}/.quorate-swap
@@ -101,7 +103,8 @@ pem_install() {
     pem_retire_ocsp && pem_swap new-file key.pem
 }
 
-# HAProxy staples the OCSP response that lies beside a certificate. With another certificate, it ignores that or refuses to load.
+# HAProxy staples the OCSP response that lies beside a certificate.
+# With another certificate, it ignores that or refuses to load.
 pem_retire_ocsp() {
   [ -s "$(cat file).ocsp" ] && ! cmp -s old-file new-file || return 0
   cp -p "$(cat file).ocsp" old-ocsp && sync old-ocsp && rm "$(cat file).ocsp"
@@ -121,8 +124,8 @@ pem_restore() {
 
 pem_fingerprint() { openssl x509 -noout -fingerprint -sha256 2>/dev/null | cut -d = -f 2 | grep .; }
 
-# HOST PORT STARTTLS|- NAME|- [SIGNATURE-ALGORITHMS]. Prints the fingerprint of what this host serves there. A virtual address that
-# is on another host would answer with that host's certificate.
+# HOST PORT STARTTLS|- NAME|- [SIGNATURE-ALGORITHMS]. Prints the fingerprint of what this host serves there.
+# A virtual address that is on another host would answer with that host's certificate.
 tls_fingerprint() (
   handshake_seconds=3 protocol=${3#-} name=${4#-}
   ! ip -o route get "$1" 2>/dev/null | grep -qv ^local || [ "${file#/proc/}" != "$file" ] || exit
@@ -136,7 +139,8 @@ pem_note_listeners() {
   grep . served | while read -r listener; do ! tls_fingerprint $listener >/dev/null || printf '%s\n' "$listener"; done >>answered
 }
 
-# Every listener serves the new certificate, unless it did not answer before either. One may have both an RSA and an ECDSA certificate.
+# Every listener serves the new certificate, unless it did not answer before either.
+# One may have both an RSA and an ECDSA certificate.
 # shellcheck disable=SC2086 # four words
 pem_is_served() {
   wanted=$(pem_fingerprint <chain.pem) || die "The staged certificate for $file cannot be read."

@@ -9,7 +9,8 @@ not_verified() {
 }
 not_applicable() { exit 214; }
 
-# NAME… A program whose file exists may still lack a library or a module, so those that are known to be harmless are run.
+# NAME… A program whose file exists may still lack a library or a module, so those that are known to be
+# harmless are run.
 need_tools() {
   q_lacking=$(for name; do
     case $name in */*) [ -x "$name" ] ;; *) have "$name" ;; esac || printf '%s, ' "$name"

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What the etcd member of the service $unit would meet at its next start.
-# shellcheck shell=sh disable=SC2154,SC2030,SC2031,SC2034 # settings are variables, which some functions change for themselves
+# Settings are variables, which some functions change for themselves.
+# shellcheck shell=sh disable=SC2154,SC2030,SC2031,SC2034
 
 etcd_is_on() {
   etcd_lookup "$1"
@@ -24,8 +25,8 @@ etcd_read_process() {
   etcd_locate_data
 }
 
-# Sets the same from the files, and $binary, $arguments, $environment and $config_file. If they do not tell how etcd starts, $unsure
-# says why, and the running member fills the gaps. $etcd_defaults may have further variables.
+# Sets the same from the files, and $binary, $arguments, $environment and $config_file. If they do not tell how etcd
+# starts, $unsure says why, and the running member fills the gaps. $etcd_defaults may have further variables.
 etcd_read_disk() {
   unsure='' pid='' container='' config_file='' binary='' arguments='' unit_text=''
   if [ -z "${unit:-}" ] || [ "${installed_by:-}" = container ]; then
@@ -163,8 +164,8 @@ etcd_complaint() {
     sed 's/,"stacktrace".*//; s/^{.*"msg":"//; s/","error":"/: /; s/"}\{0,1\}$//; s/\\"/"/g; s/^[-0-9 :.]* [A-Z] | //' | cut -c 1-400
 }
 
-# etcd has no validator. This starts $program with the real options, but on a private network and with an empty, read-only data
-# folder. It gets as far as that folder only if it accepts its options, certificates and addresses.
+# etcd has no validator. This starts $program with the real options, but on a private network and with an empty,
+# read-only data folder. It gets as far as that folder only if it accepts its options, certificates and addresses.
 etcd_trial_start() (
   trial_seconds=15
   have ip || not_verified "The program ip is not installed."

@@ -1,8 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Changing etcd's members. Each of these can be repeated. $cluster_facts and $newcomer_facts are what the first two print.
-# shellcheck shell=sh disable=SC2154,SC2015,SC2030,SC2031,SC2034 # settings are variables, which some functions change for themselves
+# Changing etcd's members. Each of these can be repeated. $cluster_facts and $newcomer_facts are what the
+# first two print.
+# Settings are variables, which some functions change for themselves.
+# shellcheck shell=sh disable=SC2154,SC2015,SC2030,SC2031,SC2034
 
-# Prints FLAG=VALUE lines for $options, with the names and lists that a configuration file spells differently turned into flags.
+# Prints FLAG=VALUE lines for $options, with the names and lists that a configuration file spells differently
+# turned into flags.
 etcd_flags() {
   printf '%s\n' "$options" | awk '
     (at = index($0, "=")) && at < length($0) {
@@ -15,8 +18,8 @@ etcd_flags() {
     END { for (name in given) print name "=" given[name] }' | sort
 }
 
-# Prints the members, and every option except those that name this member, form a cluster or recover one. A list of the options
-# to copy would silently drop the next one that keeps somebody out.
+# Prints the members, and every option except those that name this member, form a cluster or recover one.
+# A list of the options to copy would silently drop the next one that keeps somebody out.
 etcd_describe_cluster() (
   etcd_read_process && etcd_read_members || die "etcd did not list its members."
   version=$(etcd_field version) || die "etcd did not report its version."
@@ -30,8 +33,8 @@ etcd_staying() { printf '%s\n' "$cluster_facts" | sed -n 's/^member //p' | awk -
 etcd_new_url() { printf '%s\n' "$newcomer_facts" | sed -n 's/.* will join with the peer URL \([^ ]*\)\.$/\1/p'; }
 etcd_member_at() { awk -v url="$1" '$3 == url'; }
 
-# Prints the member's options as FLAG=VALUE lines, with this host's name and address in place of the member's. A host that has a
-# peer URL also keeps its own addresses, folders and certificates.
+# Prints the member's options as FLAG=VALUE lines, with this host's name and address in place of the member's.
+# A host that has a peer URL also keeps its own addresses, folders and certificates.
 etcd_options_to_copy() (
   theirs=$(etcd_url_host "$(printf '%s\n' "$cluster_facts" | value_of url)")
   shared=$(printf '%s\n' "$cluster_facts" | sed -n 's/^option //p')
@@ -50,8 +53,8 @@ etcd_options_to_copy() (
     } 1' | sed "s|\([[/]\)$theirs\([]:]\)|\1$ours\2|g"
 )
 
-# Like etcd_read_disk. Sets $copied to the member's options, and $etcd_defaults to the variables for those that this host
-# lacks. etcd ignores them if it has a configuration file, and a host that only rejoins stays as it is.
+# Like etcd_read_disk. Sets $copied to the member's options, and $etcd_defaults to the variables for those that this
+# host lacks. etcd ignores them if it has a configuration file, and a host that only rejoins stays as it is.
 etcd_read_newcomer() {
   if [ -n "$unit" ] && [ "$(service_property LoadState)" = not-found ]; then
     [ "$(service_property LoadState etcd)" = not-found ] || unit=etcd
@@ -115,7 +118,8 @@ etcd_check_newcomer() (
   [ -z "$lacking" ] || echo "It lacks these options of the other members, or has other values: $lacking."
 )
 
-# SECONDS PATH JSON ARGUMENT… etcd refuses a change for a few seconds after a member has connected, or while a learner is behind.
+# SECONDS PATH JSON ARGUMENT… etcd refuses a change for a few seconds after a member has connected, or while a
+# learner is behind.
 etcd_insist() (
   deadline=$(($(date +%s) + $1))
   shift
@@ -126,8 +130,8 @@ etcd_insist() (
   done
 )
 
-# Prints the ID of the member on $leaving, which need not respond: by its last ID, by its name or address, or because no other
-# member is unaccounted for. Prints nothing if it has been removed.
+# Prints the ID of the member on $leaving, which need not respond: by its last ID, by its name or address, or because no
+# other member is unaccounted for. Prints nothing if it has been removed.
 etcd_leaving_id() (
   lines=$(etcd_members | etcd_member_lines) && etcd_read_process || die "etcd did not list its members."
   rest=$(printf '%s\n' "$lines" | awk -v ids=" $staying " '!index(ids, " " $1 " ")')
@@ -180,8 +184,8 @@ etcd_add_learner() (
 etcd_listed_by_peer() { etcd_peer "$(printf '%s\n' "$cluster_facts" | value_of url)/members"; }
 etcd_has_started() { etcd_listed_by_peer | etcd_member_lines | etcd_member_at "$(etcd_own_url)" | cut -d ' ' -f 4 | grep -q .; }
 
-# etcd reads the initial cluster only while it has no data. So it runs once with the present members until it has copied the data,
-# and the host's own configuration stays as it is.
+# etcd reads the initial cluster only while it has no data. So it runs once with the present members until it has copied
+# the data, and the host's own configuration stays as it is.
 etcd_first_start() (
   copy_seconds=3000
   cluster=$(etcd_listed_by_peer | json_flatten | awk -F = -v url="$(etcd_own_url)" -v name="$(etcd_option name default)" '

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Asking etcd's members as they ask each other. That needs no gateway, etcdctl or password, only $options (etcd-disk.sh).
+# Asking etcd's members as they ask each other.
+# That needs no gateway, etcdctl or password, only $options (etcd-disk.sh).
 # shellcheck shell=sh disable=SC2154,SC2015 # settings are variables
 
 # etcd reads initial-advertise-peer-urls only at its first start, so what etcd_read_members has found comes first.
@@ -21,14 +22,16 @@ etcd_peer() (
   exec curl -q -fgsS --http1.1 -m "${peer_seconds:-2}" --connect-timeout 2 --noproxy '*' ${ca:+--cacert "$ca"} ${cert:+--cert "$cert" --key "$key"} "$@" --url "$url"
 )
 
-# Turns a member list in JSON into lines: ID voter|learner PEER-URL CLIENT-URL NAME. A member that has never run lacks the last two.
+# Turns a member list in JSON into lines: ID voter|learner PEER-URL CLIENT-URL NAME. A member that has never run
+# lacks the last two.
 etcd_member_lines() {
   json_flatten | awk '{ sub(/^members\./, ""); at = index($0, "="); is[tolower(substr($0, 1, at - 1))] = substr($0, at + 1) }
     END { for (n = 0; (n ".id") in is; n++) print is[n ".id"], is[n ".islearner"] == "true" ? "learner" : "voter", is[n ".peerurls.0"], is[n ".clienturls.0"], is[n ".name"]
       exit !n }'
 }
 
-# Sets $member_lines, and $own_url to the peer URL that the cluster has registered for this member. Needs etcd_read_process.
+# Sets $member_lines, and $own_url to the peer URL that the cluster has registered for this member.
+# Needs etcd_read_process.
 etcd_read_members() {
   own_url=''
   member_lines=$(etcd_peer "$(etcd_own_url)/members" 2>/dev/null | etcd_member_lines) ||
@@ -76,8 +79,8 @@ etcd_hash() {
     END { if (!("hash" in is)) exit 1; print is["revision"], (is["compact_revision"] > 0 ? is["compact_revision"] : 0), is["hash"] }'
 }
 
-# URL. Prints "same" or "different", or nothing if the two cannot be compared now. Both hash the newest revision that both have,
-# so writes do not matter.
+# URL. Prints "same" or "different", or nothing if the two cannot be compared now.
+# Both hash the newest revision that both have, so writes do not matter.
 # shellcheck disable=SC2086 # three numbers each
 etcd_compare_with() (
   peer=$1
@@ -135,7 +138,8 @@ etcd_check_own_peer() (
   error=$(etcd_peer "$(etcd_own_url)/version" 2>&1) || die "A new connection to the peer $(etcd_own_url) fails: $(printf '%s\n' "$error" | head -n 1)"
 )
 
-# Open connections outlive a certificate or a firewall rule, so this makes new ones, with the files that a restart would read.
+# Open connections outlive a certificate or a firewall rule, so this makes new ones, with the files that a
+# restart would read.
 etcd_check_peers() (
   etcd_is_up || etcd_unanswered # a member that hangs in its start has no connection to lose
   urls=$(etcd_read_process && etcd_read_members && etcd_other_urls) || etcd_unanswered "etcd did not list its members."

@@ -32,7 +32,8 @@ etcd_is_database() {
   [ $(($(wc -c <"$1") % 512)) = 0 ] && [ "$(od -An -j 16 -N 4 -tx1 <"$1" | tr -d ' \n')" = edda0ced ]
 }
 
-# FOLDER. Like etcd_snapshot_tools, with copies of the programs in a container. An image is not trusted, so they run as nobody.
+# FOLDER. Like etcd_snapshot_tools, with copies of the programs in a container.
+# An image is not trusted, so they run as nobody.
 etcd_container_tools() {
   pid=$(etcd_pid) || die "etcd is not running, so the programs of its container cannot be found."
   # After a chroot, the kernel names the program from the host's root.
@@ -192,8 +193,9 @@ etcd_restore_describe() {
 # FOLDER NAME. Prints a path on the same file system, so that a move is a rename.
 etcd_restore_beside() { if mountpoint -q "$1"; then echo "$1/quorate.$2"; else echo "$1.$2"; fi; }
 
-# The token is new, which shuts out any member that still has the old data. The revision follows the clock, so that it also rises
-# when the same snapshot is restored twice. No etcd writes $revisions_per_second times a second, so clients never see it go back.
+# The token is new, which shuts out any member that still has the old data. The revision follows the clock, so that it
+# also rises when the same snapshot is restored twice. No etcd writes $revisions_per_second times a second, so clients
+# never see it go back.
 etcd_restore_unpack() {
   revisions_per_second=100000 clock_start=1700000000 bump_default=1000000000 spare_bytes=200000000
   etcd_restore_locate
@@ -234,7 +236,8 @@ etcd_restore_unpack() {
 
 etcd_restore_lock() { echo "/etc/systemd/system/$(service_property Id).d/quorate-restore.conf"; }
 
-# Without its log, a member would form a new cluster, so not even a reboot may start it. The lock records what a cancel returns to.
+# Without its log, a member would form a new cluster, so not even a reboot may start it.
+# The lock records what a cancel returns to.
 etcd_restore_stop() {
   lock=$(etcd_restore_lock)
   if [ ! -e "$lock" ]; then
@@ -298,7 +301,8 @@ etcd_restore_tidy() { rm -rf "$work"; }
 # The run's journal decides this, so every member comes to the same answer.
 etcd_restore_is_complete() { [ "$(printf %s "${all_swapped:-}" | wc -l)" = "$(printf %s "$all_peer" | wc -l)" ]; }
 
-# This also runs after a cancel or a skipped step. Either all members start with the snapshot, or all return to their former state.
+# This also runs after a cancel or a skipped step.
+# Either all members start with the snapshot, or all return to their former state.
 etcd_restore_start() {
   lock=$(etcd_restore_lock) wanted=inactive
   if etcd_restore_is_complete; then

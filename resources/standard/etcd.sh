@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Finding and asking the etcd member on this host. The variables are the settings of the etcd definition; only $endpoint must be set.
+# Finding and asking the etcd member on this host.
+# The variables are the settings of the etcd definition; only $endpoint must be set.
 # shellcheck shell=sh disable=SC2154,SC2030,SC2031 # settings are variables, which some functions change for themselves
 
 # PATH OPTION… curl exits with 28 if etcd hangs.
@@ -20,7 +21,8 @@ etcd_ctl() (
 
 etcd_denied() { case $1 in *'etcdserver: '*user* | *'etcdserver: permission denied'*) ;; *) false ;; esac }
 
-# PATH ARGUMENT… Prints the JSON of the gateway, or else of etcdctl. Signing in is slow and needs the quorum, so it comes last.
+# PATH ARGUMENT… Prints the JSON of the gateway, or else of etcdctl.
+# Signing in is slow and needs the quorum, so it comes last.
 etcd_ask() (
   reply=$(etcd_http "/v3/$1" -d '{}') || exit
   case $reply in *'"header"'* | *'for learner'*)
@@ -163,7 +165,8 @@ etcd_urls() (
     index($0, own) { print; next } { rest = rest $0 "\n" } END { printf "%s", rest }'
 )
 
-# [VERIFY-OPTION]. Prints "CERTIFICATE|KEY" for each client certificate that the CA $trusted issued and that is kept near etcd's own files.
+# [VERIFY-OPTION]. Prints "CERTIFICATE|KEY" for each client certificate that the CA $trusted issued and that is kept
+# near etcd's own files.
 etcd_nearby_identities() (
   have openssl || exit 0
   files=$({
@@ -198,7 +201,8 @@ etcd_try_identities() {
   [ -n "$pair" ] && cert_file=${pair%|*} key_file=${pair#*|}
 }
 
-# Sets those of $endpoint, $ca_file, $cert_file and $key_file that are empty. If etcd does not answer, they are the likeliest ones.
+# Sets those of $endpoint, $ca_file, $cert_file and $key_file that are empty.
+# If etcd does not answer, they are the likeliest ones.
 # The CA that etcd trusts need not be its own issuer, so its certificate is tried as well.
 etcd_connect() {
   trusted=$(etcd_file trusted-ca-file) chosen=${ca_file:-} code='' searches=
@@ -241,8 +245,8 @@ etcd_guess_identity() {
   cert_file=${pair%|*} key_file=${pair#*|}
 }
 
-# Prints certificate=USE|FILE-OR-URL, and |FIELD=VALUE for the further fields of discovery. A member also presents its certificates
-# as a client, to its peers and its own gateway, unless it has separate ones for that.
+# Prints certificate=USE|FILE-OR-URL, and |FIELD=VALUE for the further fields of discovery. A member also presents its
+# certificates as a client, to its peers and its own gateway, unless it has separate ones for that.
 etcd_certificates() (
   clients=$(etcd_urls listen-client-urls | grep -m 1 ^https) peers=$(etcd_urls listen-peer-urls | grep -m 1 ^https)
   gateway=$(etcd_file client-cert-file) caller=$(etcd_file peer-client-cert-file) peer_ca=$(etcd_file peer-trusted-ca-file)

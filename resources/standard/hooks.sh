@@ -33,7 +33,8 @@ check_ignored_hooks() {
   die "These hooks are not executable, and will not run:$q_ignored."
 }
 
-# Runs $q_hook, without Quorate's variables and secrets. $q_hook_task asks for a cleanup task until $q_hook_last has run.
+# Runs $q_hook, without Quorate's variables and secrets. $q_hook_task asks for a cleanup task until
+# $q_hook_last has run.
 hook_run() (
   hook_seconds=300 grace_seconds=10
   due=$QUORATE_DIR/after-node-due file=/etc/quorate/hooks/$q_hook status=0

@@ -5,7 +5,8 @@
 has_systemd() { [ -d /run/systemd/system ]; }
 is_occasion() { case " ${occasions-} " in *" $1 "*) ;; *) return 1 ;; esac }
 
-# Prints "tcp/PORT SERVICE" for each listening socket, except on ports that the kernel chose, of pods, and of SSH forwardings.
+# Prints "tcp/PORT SERVICE" for each listening socket, except on ports that the kernel chose, of pods, and of
+# SSH forwardings.
 host_ports() (
   ephemeral_min=32768
   sockets=$(observe ss -lntup) || exit
@@ -31,9 +32,11 @@ running_units() (
   printf '%s\n' "$listed" | awk '$1 !~ /\./ { sub(/[^ ]+/, "") } $4 ~ /^(running|listening|reload|active)/ { print $1 }'
 )
 
-# PORTS, as host_ports prints them. Prints "UNIT CLASS STATE" for each running service and socket. The class is boot (starts at
-# boot), manual (does not), or demand (comes and goes by itself). "Enabled" does not decide that; the dependencies do.
-# systemd searches the disk for each unit that it is asked about, so the others are fetched only if a class depends on them.
+# PORTS, as host_ports prints them. Prints "UNIT CLASS STATE" for each running service and socket. The class is boot
+# (starts at boot), manual (does not), or demand (comes and goes by itself). "Enabled" does not decide that; the
+# dependencies do.
+# systemd searches the disk for each unit that it is asked about, so the others are fetched only if a class
+# depends on them.
 host_units() (
   wanted=$(running_units) || exit
   goal=$(systemctl get-default) || true

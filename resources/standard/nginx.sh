@@ -4,7 +4,8 @@
 # nginx's process title is all that is left of its arguments.
 nginx_file() { tr '\0' ' ' <"/proc/${pid:-$(service_pid || echo self)}/cmdline" | sed -n 's/^nginx.* -c \([^ ]*\).*/\1/p'; }
 
-# Prints USE=FILE|KEY|LISTENERS|NAMES for each certificate of the nginx with $pid, and tls=ADDRESS for each listener that serves one.
+# Prints USE=FILE|KEY|LISTENERS|NAMES for each certificate of the nginx with $pid, and tls=ADDRESS for each listener
+# that serves one.
 # Its dump lists included files separately. A server without certificates has those of the block around it.
 nginx_certificates() (
   file=$(nginx_file)

@@ -52,7 +52,8 @@ apt_files() (
   set -- "$@" --no-remove --allow-downgrades --allow-change-held-packages -o Dir::Etc::sourcelist=/dev/null \
     -o Dir::Etc::sourceparts=/dev/null -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= install
   for file in "$package_dir"/*.deb; do
-    # apt takes what follows a colon, such as that of an epoch, for an architecture. It then installs nothing, and succeeds.
+    # apt takes what follows a colon, such as that of an epoch, for an architecture.
+    # It then installs nothing, and succeeds.
     case $file in *:*) links=${links:-$(mktemp -d)} && ln -s "$file" "$links/$#.deb" && file=$links/$#.deb || exit ;; esac
     set -- "$@" "$file"
   done
@@ -98,8 +99,8 @@ repository_refresh() (
   esac || die "The package index could not be refreshed, so nothing was installed. Check this host's repositories and proxy."
 )
 
-# MANAGER PACKAGE… Prints the names of all packages that their installation would change. dnf and zypper list them in indented
-# lines, among other words. If they cannot be resolved, the installation itself says why.
+# MANAGER PACKAGE… Prints the names of all packages that their installation would change. dnf and zypper list them in
+# indented lines, among other words. If they cannot be resolved, the installation itself says why.
 repository_changes() (
   manager=$1
   shift

@@ -95,8 +95,8 @@ process_unit() (
   printf '%s\n' "$name"
 )
 
-# Prints 1 for the main process of a service and 2 for another that an administrator started. Fails for one that any user
-# could have started: from a login, from cron, or in a pod without the host's network.
+# Prints 1 for the main process of a service and 2 for another that an administrator started.
+# Fails for one that any user could have started: from a login, from cron, or in a pod without the host's network.
 process_rank() (
   name=$(process_service "$1") user=$(process_field "$1" Uid) main=
   [ -z "$name" ] || main=$(service_pid "$name") || true
@@ -133,8 +133,9 @@ process_list() (
 
 process_find() { process_list "$@" | head -n 1 | grep .; }
 
-# PID FUNCTION. Prints what FUNCTION PID prints. Fails instead if the process ends or changes its program meanwhile, if its service
-# is stopping, or if systemd has only forked it. Such facts would replace the earlier ones, on which a rollback depends.
+# PID FUNCTION. Prints what FUNCTION PID prints. Fails instead if the process ends or changes its program meanwhile, if
+# its service is stopping, or if systemd has only forked it. Such facts would replace the earlier ones, on which a
+# rollback depends.
 process_examine() (
   q_binary=$(process_executable "$1")
   case $q_binary in */systemd | */systemd-executor) exit 1 ;; esac

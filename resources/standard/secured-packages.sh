@@ -14,7 +14,8 @@ staged_names() (
   done
 )
 
-# Prints a file of the installed version that the operator, an earlier upgrade or the package manager left here; the newest first.
+# Prints a file of the installed version that the operator, an earlier upgrade or the package manager left here;
+# the newest first.
 package_on_host() (
   find "$QUORATE_DIR/secured" "$QUORATE_DIR/packages" /var/cache/apt/archives /var/cache/dnf /var/cache/libdnf5 /var/cache/zypp/packages \
     -type f -name "${1}[-_]*.$installed_by" ! -path '*/partial/*' ! -path '*.new/*' -printf '%T@ %p\n' 2>/dev/null | sort -rn | while read -r _ file; do
@@ -43,7 +44,8 @@ deb_obtain() (
   fi
 )
 
-# An edited configuration file is left out. dpkg would take it for the original, and the next upgrade would overwrite it.
+# An edited configuration file is left out. dpkg would take it for the original, and the next upgrade
+# would overwrite it.
 deb_repack() (
   tree=$(mktemp -d "$PWD/../tree.XXXXXX") && chmod 755 "$tree" && mkdir -m 755 "$tree/DEBIAN" || exit
   trap 'rm -rf "$tree" "$tree".*' EXIT
@@ -76,8 +78,8 @@ deb_link_changed() (
   done
 )
 
-# NAME… Installs the files that apt refuses: after an interrupted installation, or because these packages, which came with the
-# new version, are in the way. Dependencies are still checked when the files are configured.
+# NAME… Installs the files that apt refuses: after an interrupted installation, or because these packages, which came
+# with the new version, are in the way. Dependencies are still checked when the files are configured.
 deb_force_back() (
   export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1
   [ $# = 0 ] || dpkg --remove --force-depends --force-remove-reinstreq "$@" || exit

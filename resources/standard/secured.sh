@@ -156,7 +156,8 @@ configuration_includes() (
     done
 )
 
-# Prints the text files in the places that it reads. Certificates and keys are left out, because a renewed one must stay.
+# Prints the text files in the places that it reads.
+# Certificates and keys are left out, because a renewed one must stay.
 configuration_files() (
   size_max=1024k
   set --
@@ -213,8 +214,8 @@ package_secure() (
   echo "Secured $source_version with its configuration in $kept."
 )
 
-# NAME… Adds those that are installed to the copy of $source_version, and notes the others as new. A repository may bring
-# dependencies that were not known when the copy was made.
+# NAME… Adds those that are installed to the copy of $source_version, and notes the others as new.
+# A repository may bring dependencies that were not known when the copy was made.
 secured_extend() (
   kept=$(secured_folder "${source_version:-none}")
   [ -s "$kept/state" ] && cd "$kept/files" || exit 0
@@ -333,11 +334,13 @@ secured_install() (
   fi
 )
 
-# Goes back to the secured $target_version, and leaves the service stopped. A package's scripts may read or change the configuration.
+# Goes back to the secured $target_version, and leaves the service stopped.
+# A package's scripts may read or change the configuration.
 package_roll_back() (
   kept=$(secured_folder "$target_version")
   secured_present || exit
-  # A package must not start the service, which may wait for nodes that are still down. The hold ends with this process at the latest.
+  # A package must not start the service, which may wait for nodes that are still down.
+  # The hold ends with this process at the latest.
   hold=/run/systemd/system/$(service_property Id).d/quorate-rollback.conf
   trap 'rm -f "$hold"; systemctl daemon-reload' EXIT
   mkdir -p "${hold%/*}" && printf '[Unit]\nConditionPathExists=!/proc/%s\n' $$ >"$hold" && systemctl daemon-reload || exit

@@ -10,8 +10,8 @@ service_property() {
 service_is_active() { [ "$(service_property ActiveState "$@")" = active ]; }
 service_pid() { service_property MainPID "$@" | grep -x '[1-9][0-9]*'; }
 
-# Debian and SUSE leave a file. Red Hat's own tool is too slow for a poll, so this looks for a kernel or core library that was
-# installed after the boot.
+# Debian and SUSE leave a file. Red Hat's own tool is too slow for a poll, so this looks for a kernel or core library
+# that was installed after the boot.
 reboot_needed() {
   [ ! -e /run/reboot-required ] && [ ! -e /run/reboot-needed ] || return 0
   [ "$(package_manager 2>/dev/null)" = dnf ] &&
@@ -32,8 +32,8 @@ service_is_suspended() (
   exit 1
 )
 
-# Prints Full=PATH for a local file system that may hold data. A database that fails to add a log file removes it again, so
-# some space is left.
+# Prints Full=PATH for a local file system that may hold data.
+# A database that fails to add a log file removes it again, so some space is left.
 # etcd allocates its log in files of 64 MB.
 full_file_system() (
   free_kib_min=65536
@@ -200,8 +200,8 @@ service_restart_after() (
   done
 )
 
-# UNIT… Prints the facts of the first that runs. If its main process is a shell script, they are those of the script's child, which
-# may be only a helper until the service has started.
+# UNIT… Prints the facts of the first that runs. If its main process is a shell script, they are those of the script's
+# child, which may be only a helper until the service has started.
 service_facts() (
   for name; do
     pid=$(service_pid "$name") || continue

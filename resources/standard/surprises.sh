@@ -8,7 +8,8 @@ lines_not_saved() (
   printf '%s\n' "$1" | grep . | grep -vxFe "$2" | head -n "$shown_max" | paste -sd ';' | sed 's/;/; /g'
 )
 
-# [--permanent]. Prints "ZONE KIND VALUE" lines. Interfaces are left out, because the network manager assigns them at boot.
+# [--permanent]. Prints "ZONE KIND VALUE" lines.
+# Interfaces are left out, because the network manager assigns them at boot.
 firewalld_rules() {
   observe firewall-cmd "$@" --list-all-zones | awk '
     /^[^ \t]/ { zone = $1; next }

@@ -15,8 +15,8 @@ tarball_members() (
 # Prints the signature, word size, byte order and processor of a binary.
 program_architecture() { od -An -v -tx1 -w20 -N20 "$1" | cut -c 1-18,55-; }
 
-# MEMBER PATH. Writes the member beside the file to which PATH leads, as FILE.quorate-new, with the same owner and mode. In a
-# folder that a user controls, it writes as that user, who could otherwise redirect root with a link.
+# MEMBER PATH. Writes the member beside the file to which PATH leads, as FILE.quorate-new, with the same owner and mode.
+# In a folder that a user controls, it writes as that user, who could otherwise redirect root with a link.
 tarball_unpack() (
   real=$(readlink -f "$2") && user=$(path_owner "${2%/*}/" "${real%/*}/") || exit
   new=$real.quorate-new

@@ -5,7 +5,8 @@
 # KEY. Prints its last value among the lines on standard input.
 value_of() { key="$1=" awk 'index($0, ENVIRON["key"]) == 1 { value = substr($0, length(ENVIRON["key"]) + 1) } END { print value }'; }
 
-# Numbers keep all their digits. Control characters become spaces, so a value cannot forge a line. Fails on truncated input.
+# Numbers keep all their digits. Control characters become spaces, so a value cannot forge a line.
+# Fails on truncated input.
 json_flatten() {
   LC_ALL=C awk '
     function utf8(c) {

@@ -41,7 +41,8 @@ trial_unpack() {
   esac
 }
 
-# BYTES. Succeeds if an unpacked copy can stay beside the staged package: there is plenty of room, and any user can run it there.
+# BYTES. Succeeds if an unpacked copy can stay beside the staged package: there is plenty of room, and any user
+# can run it there.
 trial_can_stay() (
   spare_bytes=1000000000
   [ -n "${package-}" ] && [ -f "${package_dir-}/.staged" ] && need_exec "$package_dir" && need_space "$package_dir" $(($1 + spare_bytes)) &&
@@ -50,8 +51,9 @@ trial_can_stay() (
 
 trial_forget() { [ -z "${package_dir-}" ] || rm -rf "$package_dir"/.unpacked.*; }
 
-# Sets $trial to a folder whose subfolder tree has the contents of $files. Unpacking is most of a trial's work, and a host is checked
-# several times, so the copy of a staged package is used again until its files change or the host restarts.
+# Sets $trial to a folder whose subfolder tree has the contents of $files. Unpacking is most of a trial's work, and a
+# host is checked several times, so the copy of a staged package is used again until its files change or the host
+# restarts.
 trial_tree() {
   q_unpacked_ratio=8
   q_kept=$({
@@ -104,7 +106,8 @@ with_next_program() (
   ("$@")
 )
 
-# PAIRS COMMAND… Runs a program that sees other files in place of some. PAIRS has lines of "STAND-IN|PATH". The host sees no change.
+# PAIRS COMMAND… Runs a program that sees other files in place of some. PAIRS has lines of "STAND-IN|PATH".
+# The host sees no change.
 with_files_replaced() (
   pairs=$1
   shift
@@ -115,7 +118,8 @@ with_files_replaced() (
     exec "$@"' "$pairs" "$@"
 )
 
-# ARGUMENT… Runs $program under with_next_program. Its modules must match its version, so it gets those that come with it.
+# ARGUMENT… Runs $program under with_next_program.
+# Its modules must match its version, so it gets those that come with it.
 run_with_next_modules() (
   pairs=$([ -z "${trial-}" ] || find "$trial/tree" -type f -path '*/modules/*.so' | while read -r file; do
     [ ! -f "${file#"$trial/tree"}" ] || printf '%s\n' "$file|${file#"$trial/tree"}"
@@ -123,7 +127,8 @@ run_with_next_modules() (
   if [ -n "$pairs" ]; then with_files_replaced "$pairs" "$program" "$@"; else run_trusted "$program" "$@"; fi
 )
 
-# PROGRAM ARGUMENT… Runs it without the host's network and processes. Only $scratch, an empty folder in memory, is writable.
+# PROGRAM ARGUMENT… Runs it without the host's network and processes.
+# Only $scratch, an empty folder in memory, is writable.
 # Like run_trusted, it gives no more rights than those of whoever could have replaced PROGRAM or $program.
 isolated() (
   export scratch=/dev/shm

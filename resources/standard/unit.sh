@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# How the service $unit would start, according to its files. With $unit_loaded set, according to what systemd last read of them.
+# How the service $unit would start, according to its files.
+# With $unit_loaded set, according to what systemd last read of them.
 # shellcheck shell=sh disable=SC2154 # settings are variables
 
 # Sets $unit_id, $unit_names, $unit_file, $unit_load and $unit_changed with one request.
@@ -19,7 +20,8 @@ $(systemctl show -p Id,Names,FragmentPath,LoadState,NeedDaemonReload -- "$unit")
 LINES
 }
 
-# Prints the unit's file, then its drop-ins in the order in which they apply. systemd lists only those that it has loaded.
+# Prints the unit's file, then its drop-ins in the order in which they apply. systemd lists only those
+# that it has loaded.
 unit_files() (
   [ -n "${unit_id:-}" ] || unit_identify
   set +f
@@ -33,7 +35,8 @@ unit_files() (
   [ $# = 0 ] || printf '%s\n' "$@" | LC_ALL=C sort -sut / -k 1,1 | sed 's|^[^/]*||'
 )
 
-# Prints the KEY=VALUE lines of the section Service. Specifiers other than those for the unit's and the host's name remain.
+# Prints the KEY=VALUE lines of the section Service.
+# Specifiers other than those for the unit's and the host's name remain.
 unit_lines() (
   if [ -n "${unit_loaded:-}" ]; then
     systemctl show -p ExecStart,Environment,EnvironmentFiles,UnsetEnvironment,User,Group,SupplementaryGroups,WorkingDirectory -- "$unit" |

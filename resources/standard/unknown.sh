@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A read that fails is never an answer. The shell loses a failure in a pipeline, a condition or a substitution, so it is also
-# noted in the file $q_unknowns. Whatever runs under unless_unknown, as every preflight check does, then ends as unknown.
+# A read that fails is never an answer. The shell loses a failure in a pipeline, a condition or a substitution, so it is
+# also noted in the file $q_unknowns. Whatever runs under unless_unknown, as every preflight check does, then ends as
+# unknown.
 # shellcheck shell=sh
 
 # REASON
@@ -28,7 +29,8 @@ observe() (
   printf '%s\n' "$reply"
 )
 
-# SECONDS GRACE COMMAND… Ends with 124 if the time ran out. timeout itself then also ends with 137, or with 125 in uutils.
+# SECONDS GRACE COMMAND… Ends with 124 if the time ran out. timeout itself then also ends with 137, or
+# with 125 in uutils.
 with_timeout() (
   q_limit=$1 q_grace=$2 q_from=0 q_until=0 q_status=0
   shift 2

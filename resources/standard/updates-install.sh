@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Installing exactly $planned_updates, which has the lines "NAME FROM TO". They are downloaded first, so the repository may move on.
-# shellcheck shell=sh disable=SC2154,SC2016,SC2030,SC2031,SC2034,SC2046,SC2086 # settings are variables; lists are split on purpose
+# Installing exactly $planned_updates, which has the lines "NAME FROM TO".
+# They are downloaded first, so the repository may move on.
+# Settings are variables, and lists are split on purpose.
+# shellcheck shell=sh disable=SC2154,SC2016,SC2030,SC2031,SC2034,SC2046,SC2086
 
 # Prints the planned updates that are not installed yet. Nothing is downgraded, and nothing that was removed comes back.
 updates_left() (
@@ -92,8 +94,8 @@ updates_install() (
   rm -rf "$package_dir"
 )
 
-# NAME… Installs the planned updates, or without a plan all that are pending, except those of these packages, of other clusters on the
-# host, and of their families.
+# NAME… Installs the planned updates, or without a plan all that are pending, except those of these packages, of other
+# clusters on the host, and of their families.
 patch_os() (
   held=$(package_family "$@" "${shared_packages-}") pending=
   if [ -z "${planned_updates+set}" ]; then

@@ -2,8 +2,8 @@
 # Telling security updates from others, and choosing among the pending updates.
 # shellcheck shell=sh disable=SC2154,SC2016,SC2086,SC2046 # settings are variables; lists are split on purpose
 
-# Reads "NAME ARCHITECTURE VERSION MARK". Marks each that has a security fix above the installed version, even if a later version has
-# replaced that, and each from a publisher that has no security suite on this host.
+# Reads "NAME ARCHITECTURE VERSION MARK". Marks each that has a security fix above the installed version, even if a
+# later version has replaced that, and each from a publisher that has no security suite on this host.
 apt_classify() (
   offered=$(cat)
   [ -n "$offered" ] || exit 0

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Listing a host's pending updates. A package of a second architecture is called NAME:ARCHITECTURE.
-# shellcheck shell=sh disable=SC2154,SC2016,SC2030,SC2031,SC2086 # settings are variables; lists of names are split on purpose
+# Settings are variables, and lists of names are split on purpose.
+# shellcheck shell=sh disable=SC2154,SC2016,SC2030,SC2031,SC2086
 
 # Turns lines "NAME ARCHITECTURE VERSION…" into "NAME VERSION…".
 package_lines() {
@@ -9,8 +10,8 @@ package_lines() {
     sub(/^0:/, "", $3); $2 = ""; sub(/  /, " "); print }'
 }
 
-# Of the lines "NAME VERSION…" with one name, prints the newest by rpm's rules, which differ from those of sort -V. Separators do not
-# count. The parts of a version rise in this order: a tilde, its end, a caret, letters, a number.
+# Of the lines "NAME VERSION…" with one name, prints the newest by rpm's rules, which differ from those of sort -V.
+# Separators do not count. The parts of a version rise in this order: a tilde, its end, a caret, letters, a number.
 rpm_newest() {
   LC_ALL=C awk '
     function parts(text,  out, part) {
@@ -26,7 +27,8 @@ rpm_newest() {
     END { for (name in line) print line[name] }'
 }
 
-# Prints "NAME VERSION", followed by "partly" if the installation is unfinished. Of several kernels, it prints the newest.
+# Prints "NAME VERSION", followed by "partly" if the installation is unfinished.
+# Of several kernels, it prints the newest.
 packages_installed() (
   if [ "$(package_manager)" = apt ]; then
     dpkg-query --show --showformat '${Package} ${Architecture} ${Version} ${db:Status-Status}\n' |
@@ -42,8 +44,9 @@ apt_has_index() (
   die "This host has no package index. Refresh it."
 )
 
-# The next three print "NAME ARCHITECTURE VERSION MARK". The mark is offered, security, unclassified, blocked or ready (it would be
-# installed). They take the names in $only, or else all but the "NAME VERSION" lines in $held, and may write to the folder $pins.
+# The next three print "NAME ARCHITECTURE VERSION MARK". The mark is offered, security, unclassified, blocked or ready
+# (it would be installed). They take the names in $only, or else all but the "NAME VERSION" lines in $held, and may
+# write to the folder $pins.
 apt_updates() (
   apt_has_index || exit
   echo "$held" | awk 'NF { print "Package: " $1 "\nPin: version " $2 "\nPin-Priority: 1001\n" }' >"$pins/list" || exit
@@ -120,7 +123,8 @@ zypper_updates() (
   [ ! -e "$pins/origins" ] || rpm_classify <"$pins/origins"
 )
 
-# ONLY HELD, as above. Prints "STATE=NAME FROM TO [security]"; the state is ready, held or blocked. A new package is from "-".
+# ONLY HELD, as above. Prints "STATE=NAME FROM TO [security]"; the state is ready, held or blocked.
+# A new package is from "-".
 updates_pending() (
   only=$1 held=$2
   export LC_ALL=C
@@ -148,7 +152,8 @@ reboot_reason() (
   [ -n "$names" ] && echo "These services still run replaced files: $names."
 )
 
-# Refreshes the index if $refresh_index is set. A failure is remembered until the index changes, so that old data never looks current.
+# Refreshes the index if $refresh_index is set.
+# A failure is remembered until the index changes, so that old data never looks current.
 index_facts() (
   record=$QUORATE_DIR/index-refresh
   if [ -n "${refresh_index-}" ]; then

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The versions that a host's repositories offer, and the way to one of them. core/domain/Updates.cpp reads the output.
-# shellcheck shell=sh disable=SC2154,SC2016,SC2086,SC2046,SC2034,SC2030,SC2031 # settings are variables; lists are split on purpose
+# Settings are variables, and lists are split on purpose.
+# shellcheck shell=sh disable=SC2154,SC2016,SC2086,SC2046,SC2034,SC2030,SC2031
 
 # Prints the package of $program.
 main_package() (

@@ -29,8 +29,8 @@ probe_reads() (
   exit 1
 )
 
-# Prints a JSON list with the status, the status again, and the members. etcd reads the revision and the index at different
-# moments, so they belong together only if nothing was applied between two samples.
+# Prints a JSON list with the status, the status again, and the members. etcd reads the revision and the index at
+# different moments, so they belong together only if nothing was applied between two samples.
 status_and_members() {
   url=${http_endpoint:-$endpoint}/v3/maintenance/status members=''
   reply=$(etcd_http /v3/cluster/member/list --fail-early -d '{}' -w , --url "$url" --url "$url") || return
@@ -47,7 +47,8 @@ metrics() {
   done
 }
 
-# Reads a log. bbolt's freepages walks the whole database when it is opened, and a damaged page can crash it with any message.
+# Reads a log. bbolt's freepages walks the whole database when it is opened, and a damaged page can crash it
+# with any message.
 reports_damage() {
   awk '/Was the raft log corrupted|wal(pb)?: (crc mismatch|max entry size)/ { found = 1 }
     /open database.*(invalid database|checksum error|file size too small)|backend from snapshot.*failed to find database/ { found = 1 }
@@ -56,7 +57,8 @@ reports_damage() {
     END { exit !found }'
 }
 
-# Prints "lost", or "unknown" and the path of the database. Started without its log, a member finds that the leader remembers more.
+# Prints "lost", or "unknown" and the path of the database.
+# Started without its log, a member finds that the leader remembers more.
 examine_stopped() (
   etcd_read_disk
   [ -z "$unsure" ] || exit 0
@@ -85,8 +87,8 @@ read_kept() {
   [ -e "$kept" ] && read -r of at state database <"$kept" && [ "$of" = "$running" ] && [ -e "${database:-/}" ] || state='' at=0
 }
 
-# Prints "agrees", "diverged", "lost" or "unknown". Hashing reads the whole database, so a result is kept for a while. On a slow
-# host, the poll goes on and a later one gets the result.
+# Prints "agrees", "diverged", "lost" or "unknown". Hashing reads the whole database, so a result is kept for a while.
+# On a slow host, the poll goes on and a later one gets the result.
 data_state() {
   keep_seconds=60 recheck_seconds=10 wait_seconds=3 kept=/run/quorate-etcd-${unit:-member}
   { read -r running _ <"$kept" && read -r name <"/proc/$running/comm" && [ "$name" = etcd ]; } 2>/dev/null ||
@@ -177,8 +179,8 @@ leading_id() (
     awk -F = '/header\.member_id=/ { self = $2 } /(^|\.)leader=/ { leader = $2 } END { if (self == leader "") print self }'
 )
 
-# Prints the ID of a voter that has this member's data and serves clients. If no member's client port can be asked from here, the
-# quorum check has just asked it on its own host. $new_leader limits the choice to one.
+# Prints the ID of a voter that has this member's data and serves clients. If no member's client port can be asked from
+# here, the quorum check has just asked it on its own host. $new_leader limits the choice to one.
 successor() (
   etcd_read_process
   etcd_read_members || true

@@ -124,7 +124,8 @@ check_flags() {
   disk_option wsrep-cluster-address | grep -q '://[^?]' || die "wsrep_cluster_address lists no members, so the server would form a cluster of its own."
 }
 
-# With --help, the server checks its options and exits. It gets an empty data folder, so the installed plugins have to be named.
+# With --help, the server checks its options and exits.
+# It gets an empty data folder, so the installed plugins have to be named.
 validate_options() (
   set -f
   # Outside a primary component, only a session that does not replicate may read a table.
@@ -196,7 +197,8 @@ check_series() {
   case $target_version in '' | "$series".*) ;; *) die "MariaDB $series is installed, and $target_version is of another release series." ;; esac
 }
 
-# A dry run of rpm runs no scripts, so it cannot meet this refusal. By then, the other packages would have been upgraded.
+# A dry run of rpm runs no scripts, so it cannot meet this refusal.
+# By then, the other packages would have been upgraded.
 check_rpm_series() {
   [ "$installed_by" = rpm ] && [ -n "$package_dir" ] || not_applicable
   series=$(installed_series) || exit

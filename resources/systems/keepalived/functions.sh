@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh disable=SC2154,SC2030,SC2031 # settings are variables, which some functions change for themselves
 
-# Prints the State of each instance, and every Address, Peer and Failing script. keepalived writes them to a file on SIGUSR1, and logs
-# that. It also logs every change of state, so the file is current if nothing was logged since. The file's passwords stay on the host.
+# Prints the State of each instance, and every Address, Peer and Failing script. keepalived writes them to a file on
+# SIGUSR1, and logs that. It also logs every change of state, so the file is current if nothing was logged since. The
+# file's passwords stay on the host.
 vrrp_state() (
   pid=$(service_pid "$keepalived_unit") && read -r name <"/proc/$pid/comm" && [ "$name" = keepalived ] || exit
   folder=$(process_variable "$pid" TMPDIR) tries=0
@@ -166,7 +167,8 @@ proxy_request() {
     --url "$1://${http_host:-$2}:$port/${http_path#/}" && echo ' 0' || echo " $?"
 }
 
-# SCHEME HOST. Says so if some requests fail, but not all: one server of several may fail them although its health check passes.
+# SCHEME HOST. Says so if some requests fail, but not all: one server of several may fail them although its
+# health check passes.
 # nginx is left out, because its rate limit would answer such a burst with 503.
 # Two errors in eight requests reveal one bad server among up to four.
 proxy_fails_partly() (
@@ -179,8 +181,9 @@ proxy_fails_partly() (
     END { if (bad < least || !good) exit 1; print "returns HTTP " code " for some requests" }'
 )
 
-# ADDRESS. Prints responds (with $sample, perhaps responds:PORT FLAW), unprobed, silent:PORT, fails:PORT WHY, or declines:PORT if the
-# proxy's rules may be why it refuses. A proxy in TCP mode that has no backend closes the connection before the client has sent anything.
+# ADDRESS. Prints responds (with $sample, perhaps responds:PORT FLAW), unprobed, silent:PORT, fails:PORT WHY, or
+# declines:PORT if the proxy's rules may be why it refuses. A proxy in TCP mode that has no backend closes the
+# connection before the client has sent anything.
 # shellcheck disable=SC2046 # three words
 proxy_ask() (
   set -f
@@ -251,8 +254,8 @@ proxy_ask_twice() {
 
 proxy_ask_as_client() { echo "$vip=$(request_seconds=0.9 proxy_ask "$vip")"; }
 
-# Prints ADDRESS=what proxy_ask prints about this node's proxy. A standby cannot reach a listener that is bound to the virtual
-# address, so there, and if the proxy declines, HAProxy's own health checks ($backends) decide.
+# Prints ADDRESS=what proxy_ask prints about this node's proxy. A standby cannot reach a listener that is bound to the
+# virtual address, so there, and if the proxy declines, HAProxy's own health checks ($backends) decide.
 proxy_ask_own() (
   case $vip in *:*) loopback=::1 any='[::]' own="[$vip]" ;; *) loopback=127.0.0.1 any=0.0.0.0 own=$vip ;; esac
   if [ "$port" = - ] || [ -n "$(ip -o address show to "$vip")" ]; then
@@ -304,7 +307,8 @@ proxy_facts() (
   fi
 )
 
-# PROGRAM. A deb file's revision counts, because security updates change nothing else. The program may not know all of it.
+# PROGRAM. A deb file's revision counts, because security updates change nothing else.
+# The program may not know all of it.
 proxy_version() (
   version=$(run_trusted "$1" -v 2>&1 | sed -n 's/^HA-\{0,1\}Proxy version \([^ ]*\).*/\1/p; s/^nginx version: [^/]*\/\([^ ]*\).*/\1/p')
   case ${installed_by:-deb}:${packages-} in
@@ -360,8 +364,8 @@ secure_proxy() (
   package_secure "$@"
 )
 
-# Prints "ADDRESS PORT FACT" for each listener. The facts are bind or transparent; to:BACKEND; stats, if it only shows statistics;
-# and selective, if it serves only certain requests or clients.
+# Prints "ADDRESS PORT FACT" for each listener. The facts are bind or transparent; to:BACKEND; stats, if it only shows
+# statistics; and selective, if it serves only certain requests or clients.
 haproxy_routes() {
   haproxy_configuration | awk '
     $1 ~ /^(global|defaults|frontend|listen|backend|peers|ring|resolvers|log-forward)$/ {
@@ -386,7 +390,8 @@ haproxy_routes() {
 # Prints those facts for $vip and $port.
 haproxy_port_facts() { haproxy_routes 2>/dev/null | awk -v vip="$vip" -v port="$port" '($1 == "*" || $1 == vip) && $2 == port { print $3 }'; }
 
-# Prints backend:NAME=up, unchecked, down, or down-in-use if clients have asked for it. It needs the master or a statistics socket.
+# Prints backend:NAME=up, unchecked, down, or down-in-use if clients have asked for it.
+# It needs the master or a statistics socket.
 haproxy_backends() (
   case ${program##*/} in nginx*) exit 1 ;; esac
   pid=$(service_pid) || exit

@@ -57,7 +57,8 @@ lists_host() {
 
 reload_web_server() { nginx -tq && { ! systemctl -q is-active nginx || systemctl reload nginx; }; }
 
-# GROUP HOSTS. Whether this server has a role: it is among the hosts or, if none are given, its supervisord has the group.
+# GROUP HOSTS. Whether this server has a role: it is among the hosts or, if none are given, its
+# supervisord has the group.
 has_group() (
   if [ -n "$2" ]; then
     echo "$2" | tr ', ' '\n' | grep -qxF "$node"

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# shellcheck shell=sh disable=SC2154,SC2015,SC2016,SC2030,SC2031,SC2034,SC2046,SC2086,SC2317 # settings are variables; lists are split on purpose
+# Settings are variables, and lists are split on purpose.
+# shellcheck shell=sh disable=SC2154,SC2015,SC2016,SC2030,SC2031,SC2034,SC2046,SC2086,SC2317
 
-# ---------------------------------------------------------------------------------------------------- asking Kubernetes
+# ---- asking Kubernetes
 
 is_control_plane() { [ "$kind" = control-plane ]; }
 minor_of() { printf '%s\n' "$1" | cut -d . -f 2; }
@@ -41,7 +42,8 @@ $(kubeconfig_pem "$identity" client-key)
 KEY
 )
 
-# On a control plane. It asks the API server of the host on which it runs, because the balancer may still choose one that has stopped.
+# On a control plane. It asks the API server of the host on which it runs, because the balancer may still choose one
+# that has stopped.
 kube() (
   export NO_PROXY='*' no_proxy='*'
   server=$(own_api 2>/dev/null) || true
@@ -79,7 +81,7 @@ eventually() (
   done
 )
 
-# ---------------------------------------------------------------------------------------------------- discovery and polling
+# ---- discovery and polling
 
 # Prints those that kubeadm issues.
 leaf_certificates() {
@@ -202,8 +204,9 @@ own_node() {
   "$@" || { ! is_control_plane && "$@"; }
 }
 
-# The API server reads a single object from etcd, so this needs the quorum. A balancer keeps choosing a stalled server for some
-# seconds, so a request without success is followed by two at once, which seldom both reach it. The first success counts.
+# The API server reads a single object from etcd, so this needs the quorum. A balancer keeps choosing a stalled server
+# for some seconds, so a request without success is followed by two at once, which seldom both reach it. The first
+# success counts.
 probe_api() (
   server=$(is_control_plane && kubeconfig_field /etc/kubernetes/admin.conf server) || server=$kubelet_server
   ask() { api_get "$server/api/v1/nodes/$node_name" -f -m "$1" -o /dev/null && echo 0 || echo $?; }
@@ -219,7 +222,7 @@ probe_api() (
   }
 )
 
-# ---------------------------------------------------------------------------------------------------- draining
+# ---- draining
 
 # OPTION…
 evict_pods() {
@@ -294,7 +297,7 @@ end_drain() {
 
 budgets_have_recovered() { budgets | awk '$3 == 0 && $4 == "true" { print "The budget " $1 "/" $2 " still lacks pods."; lacks = 1 } END { exit lacks }'; }
 
-# ---------------------------------------------------------------------------------------------------- what an upgrade would meet
+# ---- what an upgrade would meet
 
 # kubeadm copies its own proxy variables into the manifests, so it gets those that they have now.
 with_manifest_proxy() (
@@ -321,7 +324,8 @@ node_configuration() (
     "localAPIEndpoint: {advertiseAddress: \"${address:-192.0.2.1}\"${address:+, bindPort: ${api_url##*:}}}"
 )
 
-# Prints the manifests that the kubeadm $program would write, as lines of COMPONENT.PATH=VALUE. "kubeadm upgrade diff" leaves out etcd and patches.
+# Prints the manifests that the kubeadm $program would write, as lines of COMPONENT.PATH=VALUE. "kubeadm upgrade diff"
+# leaves out etcd and patches.
 generated_manifests() (
   configuration=$(node_configuration "$("$program" version -o short | tr -d v)") || exit
   made=$(printf '%s\n' "$configuration" | with_manifest_proxy isolated sh -ec 'cat >config
@@ -445,7 +449,8 @@ check_etcd_step() (
   printf '%s\n' "$least" "$now" | sort -CV || die "kubeadm would take etcd from $now to $next, which is safe only from $least on."
 )
 
-# The kubelet has no dry run. It validates everything before it starts, and an invalid value keeps it from getting further.
+# The kubelet has no dry run. It validates everything before it starts, and an invalid value keeps it from
+# getting further.
 try_kubelet() (
   flags=$(unit_command "$(unit_environment)" | sed 1d)
   # From 1.35 on, kubeadm removes this flag from its own file.
@@ -459,7 +464,8 @@ try_kubelet() (
   esac
 )
 
-# kubeadm does not ask the kubelet which runtime it uses. It has a record of its own, which a change of the runtime leaves behind.
+# kubeadm does not ask the kubelet which runtime it uses.
+# It has a record of its own, which a change of the runtime leaves behind.
 check_runtime_record() (
   record=/var/lib/kubelet/instance-config.yaml key=kubeadm.alpha.kubernetes.io/cri-socket
   if [ -e "$record" ]; then
@@ -503,7 +509,8 @@ check_endpoint() (
   done
 )
 
-# "kubeadm upgrade apply" fails unless a Job of its own completes within 15 s. A dry run shows whether its pod would be admitted.
+# "kubeadm upgrade apply" fails unless a Job of its own completes within 15 s.
+# A dry run shows whether its pod would be admitted.
 check_test_job() (
   is_control_plane || not_applicable
   case ,$ignore_preflight_errors, in *,CreateJob,* | *,all,*) not_applicable ;; esac
@@ -517,7 +524,7 @@ external_authorities() (
   for file in "$pki/ca" "$pki/front-proxy-ca" $([ "$etcd_place" != pod ] || echo "$pki/etcd/ca"); do [ -e "$file.key" ] || echo "$file.key"; done | joined
 )
 
-# ---------------------------------------------------------------------------------------------------- upgrading
+# ---- upgrading
 
 # NAME. The copy has the cluster's keys, so it stays on the host.
 save_configuration() (
@@ -595,7 +602,8 @@ move_leader() (
   etcd_change maintenance/transfer-leadership "{\"targetID\": \"${others%%=*}\"}" move-leader "$(printf %x "${others%%=*}")"
 )
 
-# COMPONENT. The kubelet starts it again. Deleting its pod would restart nothing, and a manifest that is moved away can be left there.
+# COMPONENT. The kubelet starts it again. Deleting its pod would restart nothing, and a manifest that is moved away
+# can be left there.
 end_static_pod() (
   patience_seconds=10 # an API server would wait for its watchers
   service_is_active || die "The kubelet is not running, so $1 would not start again."
@@ -608,8 +616,8 @@ end_static_pod() (
   die "$1 does not stop."
 )
 
-# COMMAND… kubeadm takes a while to get to etcd, and would then restart it on a bare quorum. So it is suspended whenever another member
-# fails before that, and ended unless the member returns.
+# COMMAND… kubeadm takes a while to get to etcd, and would then restart it on a bare quorum.
+# So it is suspended whenever another member fails before that, and ended unless the member returns.
 while_quorum_is_safe() (
   patience_seconds=60 manifest=/etc/kubernetes/manifests/etcd.yaml
   [ "$etcd_place" = pod ] || exec "$@"
@@ -630,7 +638,8 @@ while_quorum_is_safe() (
     }
     sleep 0.2
   done
-  # Without its member, the API server would stall its clients, and their nodes would turn not ready. This sends them to the others.
+  # Without its member, the API server would stall its clients, and their nodes would turn not ready.
+  # This sends them to the others.
   is_untouched || end_static_pod kube-apiserver || true
   wait "$child"
 )
@@ -645,7 +654,8 @@ restore_lost_manifests() (
 components_are_healthy() { ! component_health | grep -v '=ok$\|^expired=$'; }
 node_is_ready() { kube wait --for condition=Ready --timeout 5s "node/$node_name"; }
 
-# COMMAND… kubeadm checks CoreDNS even where it is disabled. Its errors are repeated at the end, where the run looks for the cause.
+# COMMAND… kubeadm checks CoreDNS even where it is disabled.
+# Its errors are repeated at the end, where the run looks for the cause.
 run_kubeadm() (
   ignored=$ignore_preflight_errors
   [ "$(cluster_setting dns.disabled)" != true ] || ignored=${ignored:+$ignored,}CoreDNSUnsupportedPlugins,CoreDNSMigration
@@ -698,7 +708,7 @@ api_servers_are_upgraded() (
   [ -z "$behind" ] || die "The API server is not yet on $target_version on: $behind."
 )
 
-# ---------------------------------------------------------------------------------------------------- renewing
+# ---- renewing
 
 # COMPONENT
 restart_static_pod() (
@@ -744,7 +754,8 @@ renew_kubelet_certificate() (
   sed -Ei "s#^( *client-(certificate|key))(-data)?:.*#\1: $current#" /etc/kubernetes/kubelet.conf
 )
 
-# No quorum check can pass now, so this restarts no etcd member. etcd and the API server read their certificates at each handshake.
+# No quorum check can pass now, so this restarts no etcd member. etcd and the API server read their certificates
+# at each handshake.
 renew_expired() (
   expired=$(expired_certificates)
   [ -n "$expired" ] || {

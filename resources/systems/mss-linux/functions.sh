@@ -10,7 +10,8 @@ mss_kubectl() (
 )
 api_get() { mss_kubectl get --raw "$1"; }
 
-# Prints a path from which the staged installer can run. On a noexec mount, neither it nor what it unpacks beside itself could.
+# Prints a path from which the staged installer can run.
+# On a noexec mount, neither it nor what it unpacks beside itself could.
 mss_installer() {
   chmod 744 "$package"
   [ ! -x "$package" ] || {
@@ -27,7 +28,7 @@ mss_verify() {
     "Repeat 'cspctl verify' until it succeeds, then run 'cspctl start' and 'cspctl enable'.${1-}"
 }
 
-# ---------------------------------------------------------------------------------------------------- services
+# ---- services
 
 # Prints the pods of $service, or all if it is empty, as a JSON list. MSS itself requires jq.
 mss_pods() (
@@ -77,7 +78,7 @@ mss_logs() (
   done | LC_ALL=C sort -sn -k 1,1
 )
 
-# ---------------------------------------------------------------------------------------------------- requirements
+# ---- requirements
 
 # FOUND NEEDED WHAT [TOLERANCE]
 mss_at_least() {

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# shellcheck shell=sh disable=SC2154,SC2034,SC2030,SC2031,SC2015 # settings are variables, which some functions change for the library
+# Settings are variables, which some functions change for the library.
+# shellcheck shell=sh disable=SC2154,SC2034,SC2030,SC2031,SC2015
 
 patroni_api() {
   [ "$insecure" != true ] || set -- -k "$@"
@@ -60,7 +61,8 @@ postgres_file() (
   case $file in /*) process_path "$pid" "$file" ;; *) printf '%s\n' "$data/$file" ;; esac
 )
 
-# Prints them as etcd_certificates does. Without a certificate under ctl, the members present the REST API's to each other.
+# Prints them as etcd_certificates does. Without a certificate under ctl, the members present the REST
+# API's to each other.
 patroni_certificates() (
   url=https://$(patroni_listener restapi.listen) client=$(patroni_file ctl.certfile)
   server="key=$(patroni_file restapi.keyfile restapi.certfile)|served=$url|names=$url,https://$(patroni_option restapi.connect_address restapi.listen)"
@@ -99,7 +101,8 @@ patroni_database() (
     "certificate=PostgreSQL replication|$file|key=$(postgres_file "$replica.sslkey" replication.sslkey)|usages=client|trusted-by=PostgreSQL CA"
 )
 
-# NAME. Prints the service that is set up to run this program. The package alone, without a configuration, does not count.
+# NAME. Prints the service that is set up to run this program.
+# The package alone, without a configuration, does not count.
 patroni_stopped_unit() (
   {
     systemctl show --all -p Id --value "*$1*.service"
@@ -115,7 +118,8 @@ patroni_find() (
   if pid=$(process_find patroni patroni.py); then process_examine "$pid" patroni_facts || true; else patroni_facts ''; fi
 )
 
-# PID, which is empty if Patroni is stopped. Prints NAME=VALUE lines for discovery. Those about this host's etcd member start with "etcd-".
+# PID, which is empty if Patroni is stopped. Prints NAME=VALUE lines for discovery.
+# Those about this host's etcd member start with "etcd-".
 patroni_facts() (
   pid=$1
   have curl || echo 'problem=curl is not installed.'
@@ -218,7 +222,8 @@ patroni_configure() (
   while [ "$(patroni_api -f --url "$endpoint/config")" = "$before" ] && [ "$(date +%s)" -lt "$deadline" ]; do sleep 1; done
 )
 
-# Prints "RANK PRIORITY URL HOST:PORT NAME" for the leader (rank 0), synchronous standbys (1), other candidates (2) and the rest (3).
+# Prints "RANK PRIORITY URL HOST:PORT NAME" for the leader (rank 0), synchronous standbys (1), other candidates (2)
+# and the rest (3).
 patroni_members() { patroni_api -f --url "$endpoint/cluster" | patroni_listed | sort -k 1,1n -k 2,2nr; }
 
 # The same for the list on standard input, unsorted. A missing URL becomes "-".
@@ -254,7 +259,8 @@ patroni_settled() (
 
 patroni_check() { if [ "$kind" = witness ]; then service_check; else patroni_api -f -o /dev/null --url "$endpoint/health" || service_failure; fi; }
 
-# Sets $pid, $configuration, and PostgreSQL's $data, $folder (of its configuration), $bin and $owner. Patroni may be stopped.
+# Sets $pid, $configuration, and PostgreSQL's $data, $folder (of its configuration), $bin and $owner.
+# Patroni may be stopped.
 patroni_read() {
   pid=$(service_pid) || pid=$$
   configuration=$(patroni_configuration "$pid" "$config_file")
@@ -336,7 +342,8 @@ postgres_runs_as_primary() {
     case $title in postgres | postmaster) ;; *) false ;; esac
 }
 
-# The store itself must name another leader. The processes are killed, because a suspended one that was resumed could commit again.
+# The store itself must name another leader.
+# The processes are killed, because a suspended one that was resumed could commit again.
 patroni_stop_former_primary() (
   [ "$kind" != witness ] || exit 0
   [ "$installed_by" != container ] || die "PostgreSQL runs in a container. Stop that container."
@@ -359,7 +366,8 @@ patroni_stop_former_primary() (
   echo "PostgreSQL was stopped, because $leader holds the leader lock. Its data is in $data."
 )
 
-# Prints NAME=VALUE lines about what a client would meet. A commit counts as stuck if it is still waiting at a second look.
+# Prints NAME=VALUE lines about what a client would meet.
+# A commit counts as stuck if it is still waiting at a second look.
 patroni_service() (
   stuck_seconds=2 fresh_seconds=10
   { patroni_read && [ -x "$bin/psql" ]; } || die "psql or the data folder was not found."
@@ -389,7 +397,8 @@ patroni_service() (
   esac
 )
 
-# Prints the last error of the past minute that is not about a client, from the journal or else from PostgreSQL's own log.
+# Prints the last error of the past minute that is not about a client, from the journal or else from
+# PostgreSQL's own log.
 postgres_error() (
   logs=$(postgres_setting log_directory 2>/dev/null) || true
   case $logs in /*) ;; *) logs=$data/${logs:-log} ;; esac
@@ -402,7 +411,8 @@ postgres_error() (
       sub(/.*(FATAL|PANIC|CRITICAL)(: +|,[0-9A-Z]*,)/, "") { error = $0 detail; detail = "" } END { print substr(error, 1, 400) }'
 )
 
-# Patroni keeps running when PostgreSQL does not start. It may repair that in its next cycle, so only a lasting failure counts.
+# Patroni keeps running when PostgreSQL does not start.
+# It may repair that in its next cycle, so only a lasting failure counts.
 # A start that is merely slow is left to the steps that follow.
 patroni_await_start() (
   [ "$kind" != witness ] || exit 0
@@ -444,8 +454,8 @@ patroni_ask_each() (
     [ $? != 2 ] || patroni_api -m "$in_turn_seconds" -w "$format\n" "$@" 2>/dev/null || true
 )
 
-# Prints Patroni's list of members on one line, its synchronous_mode, and "SECONDS URL" for a connection to each other member's
-# REST API (0 if it failed). The rest of the configuration may contain passwords.
+# Prints Patroni's list of members on one line, its synchronous_mode, and "SECONDS URL" for a connection to each other
+# member's REST API (0 if it failed). The rest of the configuration may contain passwords.
 patroni_cluster() (
   both=$(patroni_api -f --fail-early -w '\n' --url "$endpoint/cluster" --url "$endpoint/config") || [ -n "$both" ] || exit
   printf '%s\n' "$both" | sed -En '1p; 2s/.*"(synchronous_mode)": "?([[:alnum:]]+).*/\1=\2/p'
@@ -474,7 +484,8 @@ patroni_probe() (
   exec setpriv --reuid nobody --regid 65534 --clear-groups --no-new-privs "$bin_dir/pg_isready" -U postgres -h "${4%:*}" -p "${4##*:}" -t 1
 )
 
-# Prints the name of the best replica that streams from this primary, confirms that it is in sync, and accepts connections.
+# Prints the name of the best replica that streams from this primary, confirms that it is in sync, and
+# accepts connections.
 # A busy replica may need a moment. $new_leader limits the choice to one.
 patroni_successor() (
   wait_seconds=10
@@ -495,7 +506,8 @@ patroni_successor() (
 )
 
 # patronictl exits with 0 when it is refused.
-# A delayed replica reconnects only when it has replayed what it has, so those that are no candidates get 30 s to follow.
+# A delayed replica reconnects only when it has replayed what it has, so those that are no candidates
+# get 30 s to follow.
 patroni_switchover() (
   [ "$kind" != witness ] || exit 0
   status=$(patroni_api -o /dev/null -w '%{http_code}' --url "$endpoint/leader")
@@ -551,8 +563,9 @@ patroni_leads() {
 }
 patroni_status() { patroni_ask patroni | value_of "$1"; }
 
-# Patroni's validator is stricter than its start: it objects to the ports that Patroni itself has open, for example. So its
-# findings count only if the configuration has changed since the start. Older versions also overlook what the variables define.
+# Patroni's validator is stricter than its start: it objects to the ports that Patroni itself has open, for example. So
+# its findings count only if the configuration has changed since the start. Older versions also overlook what the
+# variables define.
 patroni_validate() (
   [ "$pid" = $$ ] || patroni_export
   user=$(service_property User)
@@ -652,7 +665,8 @@ postgres_folders() (
 # Such a method, as pgBackRest's delta restore, needs the present data in place.
 patroni_keeps_data() { printf '%s\n' "$configuration" | grep -qiE '^postgresql\.[^.=]*\.keep_data=(true|on|yes)'; }
 
-# HOST:PORT ROLE REPLICATION STATEMENT. Signs in to another member with Patroni's account for "replication" or "superuser".
+# HOST:PORT ROLE REPLICATION STATEMENT. Signs in to another member with Patroni's account for
+# "replication" or "superuser".
 postgres_ask_member() (
   connect_seconds=5
   eval "$(printf '%s\n' "$configuration" | sed -En "s/'/'\\\\''/g; s/$2\.username=/$2.user=/
@@ -669,7 +683,8 @@ patroni_need_running() {
     die "Patroni is not running. Start it; if it reports a system ID mismatch, move its data folder aside first."
 }
 
-# Shows as much of pg_basebackup's work as is possible without a copy: its connection, and the places of the tablespaces.
+# Shows as much of pg_basebackup's work as is possible without a copy: its connection, and the places of
+# the tablespaces.
 patroni_check_copy() (
   [ "$kind" = witness ] || [ "$installed_by" != container ] || not_verified "PostgreSQL runs in a container."
   patroni_need_running
@@ -860,7 +875,8 @@ postgres_checkpoint() (
   else echo "No checkpoint could be made, so the shutdown may take longer."; fi
 )
 
-# SECONDS. Fails, and names the oldest, if clients have had transactions open for longer. Their statements may contain secrets.
+# SECONDS. Fails, and names the oldest, if clients have had transactions open for longer.
+# Their statements may contain secrets.
 postgres_no_transactions() (
   found=$(postgres_query "select 'asked' union all (select format('Open transactions that a restart or switchover would abort: %s. The oldest began %s s ago (user %s, database %s, process %s).',
     count(*) over (), extract(epoch from now() - xact_start)::int, usename, datname, pid) from pg_stat_activity

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh disable=SC2154,SC2016 # settings are variables
 
-# Prints NAME=VALUE lines for discovery. The process may be a runtime such as Java or Erlang, so the package is that of the unit.
+# Prints NAME=VALUE lines for discovery. The process may be a runtime such as Java or Erlang, so the package is
+# that of the unit.
 unit_facts() (
   path=$(service_property ExecStart | sed -n '1s/^{ path=\([^ ]*\) .*/\1/p' | grep .) && path=$(command -v -- "$path") || exit 0
   case ${path##*/} in
