@@ -15,14 +15,16 @@ q_certificate_blocks() {
 
 q_file_certificates() { # FILE, in PEM or a kubeconfig
   [ -f "$1" ] && [ -r "$1" ] || return 3
-  q_certificate_blocks <"$1" || sed -n 's/^ *client-certificate-data: *//p' "$1" | head -n 1 | base64 -d 2>/dev/null | q_certificate_blocks
+  q_certificate_blocks <"$1" ||
+    sed -n 's/^ *client-certificate-data: *//p' "$1" | head -n 1 | base64 -d 2>/dev/null | q_certificate_blocks
 }
 
 # A server shows its certificate before it asks for ours.
 q_served_certificates() { # SECONDS HOST PORT [STARTTLS PROTOCOL] [SERVER NAME]
   command -v openssl >/dev/null || return 5
   case $2 in *:*) q_server=[$2] ;; *) q_server=$2 ;; esac
-  timeout "$1" openssl s_client -showcerts -connect "$q_server:$3" ${4:+-starttls "$4"} ${5:+-servername "$5"} 2>/dev/null | q_certificate_blocks
+  timeout "$1" openssl s_client -showcerts -connect "$q_server:$3" ${4:+-starttls "$4"} ${5:+-servername "$5"} \
+    2>/dev/null | q_certificate_blocks
 }
 
 # HOST FILE. Fails for a virtual address that another host has at present.
@@ -37,7 +39,8 @@ q_previous_certificates() {
   q_now=$(q_file_certificates "$1") q_saved=
   cd "$QUORATE_DIR/certificates" || return
   for q_dir in */*; do
-    { read -r q_file <"$q_dir/file"; } 2>/dev/null && [ "$q_file" = "$1" ] && q_old=$(q_file_certificates "$q_dir/old-file") &&
+    { read -r q_file <"$q_dir/file"; } 2>/dev/null && [ "$q_file" = "$1" ] &&
+      q_old=$(q_file_certificates "$q_dir/old-file") &&
       [ "$q_old" != "$q_now" ] && q_saved=$q_dir
   done
   [ -n "$q_saved" ] && printf '%s\n' "$q_saved" && q_file_certificates "$q_saved/old-file"

@@ -26,7 +26,11 @@ q_inspected() {
   [ -d "$1" ] || return
   flock -w 0.5 6 2>/dev/null 6<"$1"
   [ -e "$1/answers" ] || q_nap # BusyBox's flock cannot wait
-  if [ -e "$1/answers" ]; then cat "$1/answers" && rm -f "$1/answers" "$1"/unknown.* && rmdir "$1"; else printf 'pending %s' "$1"; fi
+  if [ -e "$1/answers" ]; then
+    cat "$1/answers" && rm -f "$1/answers" "$1"/unknown.* && rmdir "$1"
+  else
+    printf 'pending %s' "$1"
+  fi
 }
 
 # The answers wait in memory, so this works on a full disk. They are deleted if nobody fetches them.
@@ -35,7 +39,8 @@ q_inspect() {
   [ -f "$package_dir/.staged" ] || package='' package_dir=''
   q_broken=$(need_basic_tools 2>&1)
   q_nice=$(nice echo works 2>/dev/null) # all checks start at once, and must not starve the service or its polls
-  q_folder=$(mktemp -d /run/quorate-checks.XXXXXX 2>/dev/null || mktemp -d /dev/shm/quorate-checks.XXXXXX 2>/dev/null) || {
+  q_folder=$(mktemp -d /run/quorate-checks.XXXXXX 2>/dev/null ||
+    mktemp -d /dev/shm/quorate-checks.XXXXXX 2>/dev/null) || {
     q_checks
     return
   }

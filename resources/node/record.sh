@@ -4,7 +4,8 @@
 # shellcheck shell=sh disable=SC2154 # session.sh sets the rest
 
 q_read_epoch() { # ORIGIN
-  { read -r q_epoch q_epoch_run q_epoch_by <"$QUORATE_DIR/epochs/$1"; } 2>/dev/null || q_epoch=1 q_epoch_run=$1 q_epoch_by=
+  { read -r q_epoch q_epoch_run q_epoch_by <"$QUORATE_DIR/epochs/$1"; } 2>/dev/null ||
+    q_epoch=1 q_epoch_run=$1 q_epoch_by=
 }
 
 # Prints three lines about the lease, then the stamps and epochs. Every poll calls it, so it starts no process.

@@ -100,7 +100,8 @@ q_probe_start() {
 q_probe_take() { # NAME [last]
   q_dir=$q_lease_dir/probe.$1
   read -r q_now _ </proc/uptime && echo "now $q_now"
-  [ -e "$q_dir/new" ] && mv -f "$q_dir/new" "$q_dir/taken" && while read -r q_line; do echo "$q_line"; done <"$q_dir/taken"
+  [ -e "$q_dir/new" ] && mv -f "$q_dir/new" "$q_dir/taken" &&
+    while read -r q_line; do echo "$q_line"; done <"$q_dir/taken"
   [ $# = 1 ] || rm -rf "$q_dir"
 }
 
@@ -124,7 +125,8 @@ q_facts() { # MARKER SYSTEM
   printf '\n%s:.machine\n%s' "$1" "${q_machine-}"
   printf '\n%s:.boot\n%s\n%s:.host\n%s\n%s:.staged\n' "$1" "$q_boot" "$1" "$q_host" "$1"
   for q_dir in "$QUORATE_DIR"/packages/*; do
-    { read -r q_line && { read -r q_system || q_system=$2; }; } 2>/dev/null <"$q_dir/.staged" || continue # 0.3 named no system
+    # Release 0.3 named no system.
+    { read -r q_line && { read -r q_system || q_system=$2; }; } 2>/dev/null <"$q_dir/.staged" || continue
     [ "$q_system" = "$2" ] || continue
     while read -r _ q_name; do [ -f "$q_dir/$q_name" ] || q_line=; done <"$q_dir/.sha256sums"
     printf '%s\n' "$q_line"
@@ -149,14 +151,18 @@ q_cgroups=/sys/fs/cgroup
 q_pulse_unit() {
   q_processes_max=4 q_count=0 q_name=${1%.service}.service
   q_dir=$q_cgroups/system.slice/$q_name
-  [ -d "$q_dir" ] || for q_dir in "$q_cgroups"/*.slice/"$q_name" "$q_cgroups"/*.slice/*.slice/"$q_name"; do [ ! -d "$q_dir" ] || break; done
+  [ -d "$q_dir" ] || for q_dir in "$q_cgroups"/*.slice/"$q_name" "$q_cgroups"/*.slice/*.slice/"$q_name"; do
+    [ ! -d "$q_dir" ] || break
+  done
   ! { read -r q_line <"$q_dir/cgroup.freeze" && [ "$q_line" = 1 ]; } || return 0
   while [ $((q_count += 1)) -le "$q_processes_max" ] && read -r q_pid; do
     while read -r q_line q_state _; do
-      case $q_line$q_state in State:[TZX]) break ;; State:*)
-        printf 'runs %s\n%s\n' "$1" "$q_pid"
-        break
-        ;;
+      case $q_line$q_state in
+        State:[TZX]) break ;;
+        State:*)
+          printf 'runs %s\n%s\n' "$1" "$q_pid"
+          break
+          ;;
       esac
     done <"/proc/$q_pid/status"
   done <"$q_dir/cgroup.procs"
@@ -251,7 +257,8 @@ q_start() { # ID JOB.SH VARIABLES RUN CHECK ENVIRONMENT
   if ! q_said=$({
     mkdir -p "$QUORATE_DIR" && umask 077 && mkdir -p "$q_job" "$QUORATE_DIR/backups" &&
       q_put "$q_job/job.sh" "$2" && q_put "$q_job/variables.sh" "$3" && q_put "$q_job/run.sh" "$4" &&
-      q_put "$q_job/check.sh" "$5" && : >>"$q_job/output" && : >>"$q_job/result" && ln -sfn "$q_job" "$QUORATE_DIR/jobs/current" &&
+      q_put "$q_job/check.sh" "$5" && : >>"$q_job/output" && : >>"$q_job/result" &&
+      ln -sfn "$q_job" "$QUORATE_DIR/jobs/current" &&
       { [ -z "$6" ] || [ -p "$q_job/environment" ] || mkfifo "$q_job/environment"; }
   } 2>&1); then
     if q_is_full; then printf 'full %s\n' "$QUORATE_DIR"; else printf 'unwritable %s\n' "$q_said"; fi
@@ -267,7 +274,8 @@ q_start() { # ID JOB.SH VARIABLES RUN CHECK ENVIRONMENT
     # shellcheck disable=SC2046,SC2086 # one option for each name
     systemd-run --quiet --collect --unit="quorate-$1" --property=KillMode=process --property=IgnoreSIGPIPE=no \
       --property=RefuseManualStop=yes \
-      --setenv="PATH=$PATH" --setenv=LC_ALL= $(printf ' --setenv=%s=C' $q_job_locale) /bin/sh "$q_job/job.sh" "$q_job" "$q_boot" "${#6}"
+      --setenv="PATH=$PATH" --setenv=LC_ALL= $(printf ' --setenv=%s=C' $q_job_locale) \
+      /bin/sh "$q_job/job.sh" "$q_job" "$q_boot" "${#6}"
   else
     $(command -v setsid) nohup sh "$q_job/job.sh" "$q_job" "$q_boot" "${#6}" >/dev/null 2>&1 8>&- 9>&- &
   fi

@@ -7,7 +7,8 @@
 certificates_enter() {
   replacement=${replacement-}
   case $replacement in '' | *[!0-9A-Za-z_]*) die "\"$replacement\" is not the ID of a replacement." ;; esac
-  cd "$QUORATE_DIR/certificates/$replacement" 2>/dev/null || die "No certificates are staged on this host. Cancel the run and import them again."
+  cd "$QUORATE_DIR/certificates/$replacement" 2>/dev/null ||
+    die "No certificates are staged on this host. Cancel the run and import them again."
   umask 077
 }
 
@@ -15,7 +16,11 @@ certificates_enter() {
 pem_target() (
   path=$1 links_max=40
   while link=$(readlink "$path") && [ $((links_max -= 1)) -gt 0 ]; do
-    case $link in */.quorate-swap/*) break ;; /*) path=${path%"${path#/proc/*/root}"}$link ;; *) path=${path%/*}/$link ;; esac
+    case $link in
+      */.quorate-swap/*) break ;;
+      /*) path=${path%"${path#/proc/*/root}"}$link ;;
+      *) path=${path%/*}/$link ;;
+    esac
   done
   printf '%s\n' "$path"
 )
@@ -44,11 +49,14 @@ pem_stage() (
 )
 
 # TARGET PATH. Replaces it with a link in one step.
-pem_link() { ln -s "${1#/proc/*/root}" "${2%/*}/.quorate-swap/link" && mv -T "${2%/*}/.quorate-swap/link" "$2" && sync "${2%/*}"; }
+pem_link() {
+  ln -s "${1#/proc/*/root}" "${2%/*}/.quorate-swap/link" && mv -T "${2%/*}/.quorate-swap/link" "$2" && sync "${2%/*}"
+}
 
 # LINK LINK. Renames one link to a folder over another. The mv of uutils refuses that, and its ln -f is not atomic.
 pem_switch() (
-  reason=$(mv -T "$1" "$2" 2>&1) || perl -e 'rename $ARGV[0], $ARGV[1] or exit 1' -- "$1" "$2" 2>/dev/null || die "$reason"
+  reason=$(mv -T "$1" "$2" 2>&1) || perl -e 'rename $ARGV[0], $ARGV[1] or exit 1' -- "$1" "$2" 2>/dev/null ||
+    die "$reason"
 )
 
 # Turns $file and $key into plain files again, at the end of a swap or after an interrupted one.
@@ -71,11 +79,17 @@ pem_swap() (
   fi
   pem_stage "$key" key.new <"$2" && pem_stage "$file" file.old <"$file" && pem_stage "$key" key.old <"$key" || exit
   # Relative links also work from outside a container.
-  if [ "${key%/*}" = "${file%/*}" ]; then keys=.. switch=./.quorate-swap; else keys=${key%/*}/.quorate-swap switch=$swap; fi
+  if [ "${key%/*}" = "${file%/*}" ]; then
+    keys=.. switch=./.quorate-swap
+  else
+    keys=${key%/*}/.quorate-swap switch=$swap
+  fi
   for side in old new; do
-    mkdir -m 755 "$swap/$side" && ln -s "../file.$side" "$swap/$side/file" && ln -s "${keys#/proc/*/root}/key.$side" "$swap/$side/key" || exit
+    mkdir -m 755 "$swap/$side" && ln -s "../file.$side" "$swap/$side/file" &&
+      ln -s "${keys#/proc/*/root}/key.$side" "$swap/$side/key" || exit
   done
-  ln -s old "$swap/current" && ln -s new "$swap/next" && sync "$swap/old" "$swap/new" "$swap" "${file%/*}" "${key%/*}" &&
+  ln -s old "$swap/current" && ln -s new "$swap/next" &&
+    sync "$swap/old" "$swap/new" "$swap" "${file%/*}" "${key%/*}" &&
     pem_link ./.quorate-swap/current/file "$file" && pem_link "$switch/current/key" "$key" &&
     pem_switch "$swap/next" "$swap/current" && sync "$swap" && pem_settle
 )
@@ -84,9 +98,11 @@ pem_replaceable() {
   pem_settle || return
   grep -qs 'BEGIN CERTIFICATE' "$file" || die "$file is missing or contains no PEM certificate."
   [ ! -e key ] || grep -qs 'PRIVATE KEY-----' "$key" || die "$key is missing or contains no PEM key."
-  ! grep -q 'BEGIN ENCRYPTED\|^Proc-Type:.*ENCRYPTED' "$key" || die "$key is encrypted, and Quorate would install an unencrypted key. Replace it yourself."
+  ! grep -q 'BEGIN ENCRYPTED\|^Proc-Type:.*ENCRYPTED' "$key" ||
+    die "$key is encrypted, and Quorate would install an unencrypted key. Replace it yourself."
   for path in "$file" "$key"; do
-    [ -w "${path%/*}" ] && ! lsattr "$path" 2>/dev/null | grep -q '^[^ ]*[ia]' || die "$path cannot be replaced: it is immutable, or its folder is read-only."
+    [ -w "${path%/*}" ] && ! lsattr "$path" 2>/dev/null | grep -q '^[^ ]*[ia]' ||
+      die "$path cannot be replaced: it is immutable, or its folder is read-only."
   done
 }
 
@@ -99,7 +115,10 @@ pem_keep() {
 
 # HAProxy reads DH parameters from the certificate's file, so they stay.
 pem_install() {
-  { awk 1 chain.pem && { [ "$key" != "$file" ] || awk 1 key.pem; } && sed -n '/BEGIN DH PARAMETERS/,/END DH PARAMETERS/p' old-file; } >new-file &&
+  {
+    awk 1 chain.pem && { [ "$key" != "$file" ] || awk 1 key.pem; } &&
+      sed -n '/BEGIN DH PARAMETERS/,/END DH PARAMETERS/p' old-file
+  } >new-file &&
     pem_retire_ocsp && pem_swap new-file key.pem
 }
 
@@ -130,13 +149,15 @@ tls_fingerprint() (
   handshake_seconds=3 protocol=${3#-} name=${4#-}
   ! ip -o route get "$1" 2>/dev/null | grep -qv ^local || [ "${file#/proc/}" != "$file" ] || exit
   case $1 in *:*) host=[$1] ;; *) host=$1 ;; esac
-  timeout "$handshake_seconds" openssl s_client -connect "$host:$2" ${protocol:+-starttls "$protocol"} ${name:+-servername "$name"} \
-    ${5:+-sigalgs "$5"} </dev/null 2>/dev/null | pem_fingerprint
+  timeout "$handshake_seconds" openssl s_client -connect "$host:$2" ${protocol:+-starttls "$protocol"} \
+    ${name:+-servername "$name"} ${5:+-sigalgs "$5"} </dev/null 2>/dev/null | pem_fingerprint
 )
 
 # shellcheck disable=SC2086 # four words
 pem_note_listeners() {
-  grep . served | while read -r listener; do ! tls_fingerprint $listener >/dev/null || printf '%s\n' "$listener"; done >>answered
+  grep . served | while read -r listener; do
+    ! tls_fingerprint $listener >/dev/null || printf '%s\n' "$listener"
+  done >>answered
 }
 
 # Every listener serves the new certificate, unless it did not answer before either.
@@ -157,7 +178,8 @@ pem_is_served() {
       continue
     fi
     [ "$found" = "$wanted" ] || [ "$(tls_fingerprint "$@" RSA-PSS+SHA256:RSA+SHA256)" = "$wanted" ] ||
-      [ "$(tls_fingerprint "$@" ECDSA+SHA256:ECDSA+SHA384:ECDSA+SHA512)" = "$wanted" ] || die "$1 port $2 does not serve the new certificate from $file."
+      [ "$(tls_fingerprint "$@" ECDSA+SHA256:ECDSA+SHA384:ECDSA+SHA512)" = "$wanted" ] ||
+      die "$1 port $2 does not serve the new certificate from $file."
     echo "$1 port $2 serves the new certificate (SHA-256 $wanted)."
   done
 }
@@ -209,7 +231,8 @@ certificates_replace() (
     certificates_discard && certificates_served
     exit
   }
-  certificates_each pair test -s key.pem || die "The new keys were removed from this host. Cancel the run and import the certificates again."
+  certificates_each pair test -s key.pem ||
+    die "The new keys were removed from this host. Cancel the run and import the certificates again."
   certificates_each pair pem_keep && certificates_each pair pem_note_listeners || exit
   for check; do ! ($check) >/dev/null 2>&1 || printf '%s\n' "$check"; done >>passed
   sync passed
@@ -221,7 +244,8 @@ certificates_replace() (
   fi
   printf '%s\n' "$said" | sed '$d'
   said=$(printf '%s\n' "$said" | tail -n 1)
-  certificates_each pair pem_restore || die "The old files could not be restored. Copy them from $PWD. The replacement failed: $said"
+  certificates_each pair pem_restore ||
+    die "The old files could not be restored. Copy them from $PWD. The replacement failed: $said"
   rm -f passed pair-*/old-file pair-*/old-key pair-*/new-file pair-*/answered
   ($reload) || die "The old files were restored, but the service did not reload them. The replacement failed: $said"
   die "The old files were restored, because the replacement failed: $said"

@@ -71,7 +71,9 @@ certificates_valid() {
     [ -n "$q_file" ] || continue
     [ -f "$q_file" ] || die "The certificate $q_file does not exist."
     have openssl || not_verified "openssl is not installed, so $q_file was not read."
-    q_end=$(openssl x509 -noout -enddate -in "$q_file" 2>/dev/null) || die "$q_file is not readable or contains no PEM certificate."
-    openssl x509 -noout -checkend 0 -in "$q_file" | grep -q 'will not expire' || die "The certificate $q_file expired on ${q_end#*=}."
+    q_end=$(openssl x509 -noout -enddate -in "$q_file" 2>/dev/null) ||
+      die "$q_file is not readable or contains no PEM certificate."
+    openssl x509 -noout -checkend 0 -in "$q_file" | grep -q 'will not expire' ||
+      die "The certificate $q_file expired on ${q_end#*=}."
   done
 }

@@ -47,14 +47,17 @@ etcd_read_disk() {
 '
   work_dir=${unit_start##*"$nl"}
   # Red Hat's unit runs: bash -c "GOMAXPROCS=$(nproc) /usr/bin/etcd …"
-  case $words in *"sh$nl-c$nl"*)
-    words=$(printf '%s\n' "$words" | sed -n 3p | unit_words "$environment" | awk 'found || !/^(exec$|GO[A-Z]*=)/ { found = 1; print }')
-    ;;
+  case $words in
+    *"sh$nl-c$nl"*)
+      words=$(printf '%s\n' "$words" | sed -n 3p | unit_words "$environment" |
+        awk 'found || !/^(exec$|GO[A-Z]*=)/ { found = 1; print }')
+      ;;
   esac
   binary=${words%%"$nl"*}
   [ "$binary" = "$words" ] || arguments=${words#*"$nl"}
   environment=$(printf '%s\n' "${etcd_defaults:-}" "$environment" | grep '^ETCD_.*=.' || true)
-  if ! { [ "${binary##*/}" = etcd ] || [ "$binary" = "${program:-}" ]; } || [ "$(head -c 2 "$(command -v -- "$binary")" 2>/dev/null)" = '#!' ] ||
+  if ! { [ "${binary##*/}" = etcd ] || [ "$binary" = "${program:-}" ]; } ||
+    [ "$(head -c 2 "$(command -v -- "$binary")" 2>/dev/null)" = '#!' ] ||
     printf '%s\n' "$arguments" "$environment" | grep -q '%[a-zA-Z]\|[$`;|>]'; then
     unsure="The options of etcd are computed when the service $unit starts (through $binary)."
     if running=$(etcd_pid); then
@@ -105,13 +108,16 @@ etcd_check_flags() (
   die "force-new-cluster (ETCD_FORCE_NEW_CLUSTER) is set${places:+ in $places}. At its next start, this member would remove all the others."
 )
 
-etcd_has_data() { [ -f "$data_dir/member/snap/db" ] && [ -n "$(find "$wal_dir/" -maxdepth 1 -name '*.wal' 2>/dev/null)" ]; }
+etcd_has_data() {
+  [ -f "$data_dir/member/snap/db" ] && [ -n "$(find "$wal_dir/" -maxdepth 1 -name '*.wal' 2>/dev/null)" ]
+}
 
 etcd_check_data() (
   wal_bytes=128000000 # etcd allocates two log files
   [ -z "$container" ] || exit 0
   if running=$(etcd_pid); then
-    used=$(find "/proc/$running/fd" \( -lname '*/member/snap/db' -o -lname '*.wal' \) -printf '%l\n' 2>/dev/null | sed 's|/member/snap/db$||; s|/[^/]*\.wal$||' |
+    used=$(find "/proc/$running/fd" \( -lname '*/member/snap/db' -o -lname '*.wal' \) -printf '%l\n' 2>/dev/null |
+      sed 's|/member/snap/db$||; s|/[^/]*\.wal$||' |
       grep -vxF -m 1 "$(
         realpath -m "$data_dir" "$wal_dir"
         realpath -m "$data_dir/member" | sed 's|/member$||'
@@ -123,7 +129,8 @@ etcd_check_data() (
   etcd_has_data || die "The database or the log of this member is missing from $data_dir."
   if [ -z "$unsure" ]; then
     closed=$(
-      as_unit find "$data_dir/" "$data_dir/member/snap" "$data_dir/member/snap/db" "$wal_dir/" -maxdepth 0 ! -writable 2>&1
+      as_unit find "$data_dir/" "$data_dir/member/snap" "$data_dir/member/snap/db" "$wal_dir/" \
+        -maxdepth 0 ! -writable 2>&1
       as_unit find "$wal_dir/" -name '*.wal' ! -writable 2>&1
     ) || true
     [ -z "$closed" ] || die "The service $unit cannot write to its data: $(printf '%s\n' "$closed" | head -n 1)"
@@ -145,7 +152,8 @@ etcd_check_certificates() (
     done
     [ -z "$ca" ] || grep -q 'BEGIN .*CERTIFICATE' "$ca" || die "$ca contains no certificate."
     [ -n "$cert" ] || continue
-    ! have openssl || [ "$(openssl x509 -noout -pubkey -in "$cert" 2>&1)" = "$(openssl pkey -passin pass: -pubout -in "$key" 2>&1)" ] ||
+    ! have openssl ||
+      [ "$(openssl x509 -noout -pubkey -in "$cert" 2>&1)" = "$(openssl pkey -passin pass: -pubout -in "$key" 2>&1)" ] ||
       die "The key $key does not match the certificate $cert."
     set -- "$@" "$cert"
     # A bundle may keep a CA that has been replaced.
@@ -156,12 +164,15 @@ etcd_check_certificates() (
 )
 
 # Prints the words that start a program as the service would start etcd.
-etcd_launcher() { printf '%s\n' "$unit_start" -i "$environment" "$1" | grep . && { [ -z "$arguments" ] || printf '%s\n' "$arguments"; }; }
+etcd_launcher() {
+  printf '%s\n' "$unit_start" -i "$environment" "$1" | grep . && { [ -z "$arguments" ] || printf '%s\n' "$arguments"; }
+}
 
 # Picks the cause from the output of a failed start.
 etcd_complaint() {
   awk '/^Usage/ { exit } /^[^ \t]/ && !/"level":"info"/ && !fatal { last = $0; fatal = /"level":"(fatal|panic)"| C \| |^panic/ } END { print last }' |
-    sed 's/,"stacktrace".*//; s/^{.*"msg":"//; s/","error":"/: /; s/"}\{0,1\}$//; s/\\"/"/g; s/^[-0-9 :.]* [A-Z] | //' | cut -c 1-400
+    sed 's/,"stacktrace".*//; s/^{.*"msg":"//; s/","error":"/: /; s/"}\{0,1\}$//; s/\\"/"/g; s/^[-0-9 :.]* [A-Z] | //' |
+    cut -c 1-400
 }
 
 # etcd has no validator. This starts $program with the real options, but on a private network and with an empty,
@@ -169,7 +180,8 @@ etcd_complaint() {
 etcd_trial_start() (
   trial_seconds=15
   have ip || not_verified "The program ip is not installed."
-  launch=$(etcd_launcher /proc/self/fd/9) addresses=$(observe ip -o address | awk '$2 != "lo" || $6 != "host" { print $4 }')
+  launch=$(etcd_launcher /proc/self/fd/9) \
+  addresses=$(observe ip -o address | awk '$2 != "lo" || $6 != "host" { print $4 }')
   logs=$(printf '%s\n' "$options" | sed -n 's/^log-outputs[.0-9]*=//p' | tr , '\n' | grep ^/ | grep -v ^/dev/ || true)
   exec 9<"$program"
   # The launcher changes to the service's user once the mounts are made.
@@ -182,7 +194,8 @@ etcd_trial_start() (
     [ ! -d "$5" ] || { mount -n -t tmpfs none "$5"; : >"$5/0.wal"; }
     echo "trial begins"
     printf "%s\n" "$1" | xargs -d "\n" timeout -s KILL "$6"' \
-    sh "$launch" "$addresses" "$logs" "$data_dir" "$wal_dir" "$trial_seconds" "$(observe cat /proc/sys/net/ipv4/ip_nonlocal_bind)" 2>&1) || code=$?
+    sh "$launch" "$addresses" "$logs" "$data_dir" "$wal_dir" "$trial_seconds" \
+    "$(observe cat /proc/sys/net/ipv4/ip_nonlocal_bind)" 2>&1) || code=$?
   complaint=$(printf '%s\n' "$said" | etcd_complaint)
   case $said in
     *'cannot access data directory'*) ;;
@@ -190,7 +203,9 @@ etcd_trial_start() (
       printf '%s\n' "$options" | grep -q '^log-output' || fail_unknown "$program printed nothing in a trial start."
       not_verified "etcd logs elsewhere, so the result of a trial start is not known."
       ;;
-    *'read-only file system'* | *'terminated by signal'* | *"can't find journal"*) not_verified "A trial start ended early: $complaint" ;;
+    *'read-only file system'* | *'terminated by signal'* | *"can't find journal"*)
+      not_verified "A trial start ended early: $complaint"
+      ;;
     *'trial begins'*) die "etcd would not start: $complaint" ;;
     *)
       [ "$code" = 213 ] || fail_unknown "A trial start could not be prepared: $complaint"
@@ -200,7 +215,9 @@ etcd_trial_start() (
 )
 
 etcd_check_start() (
-  case $binary in /*) [ -x "$binary" ] || die "The service $unit starts $binary, which is missing or not executable." ;; esac
+  case $binary in
+    /*) [ -x "$binary" ] || die "The service $unit starts $binary, which is missing or not executable." ;;
+  esac
   [ -z "$unsure" ] || exit 0
   # The others keep calling the URL that is registered with them.
   url=$(etcd_read_process && etcd_read_members && echo "$own_url") ||
@@ -215,8 +232,8 @@ etcd_check_start() (
 # All of these checks, for a system that has an etcd member beside it.
 etcd_can_restart() (
   doubt=''
-  for check in 'etcd_for_each_start etcd_check_flags' 'etcd_for_each_start etcd_check_data' etcd_check_certificates etcd_check_peers \
-    'etcd_for_each_start etcd_check_start'; do
+  for check in 'etcd_for_each_start etcd_check_flags' 'etcd_for_each_start etcd_check_data' etcd_check_certificates \
+    etcd_check_peers 'etcd_for_each_start etcd_check_start'; do
     code=0 said=$(package='' target_version='' $check 2>&1) || code=$?
     case $code in 0 | 214) ;; 213) doubt=$said ;; 216) fail_unknown "$said" ;; *) die "$said" ;; esac
   done

@@ -29,7 +29,9 @@ etcd_describe_cluster() (
   etcd_flags | grep -vE '^(name|config-file|(initial|discovery|force-new-cluster)[-a-z]*)=' | sed 's/^/option /'
 )
 
-etcd_staying() { printf '%s\n' "$cluster_facts" | sed -n 's/^member //p' | awk -v ids=" $staying " 'index(ids, " " $1 " ")'; }
+etcd_staying() {
+  printf '%s\n' "$cluster_facts" | sed -n 's/^member //p' | awk -v ids=" $staying " 'index(ids, " " $1 " ")'
+}
 etcd_new_url() { printf '%s\n' "$newcomer_facts" | sed -n 's/.* will join with the peer URL \([^ ]*\)\.$/\1/p'; }
 etcd_member_at() { awk -v url="$1" '$3 == url'; }
 
@@ -83,7 +85,8 @@ etcd_serves_another_cluster() (
 # etcd creates its log under another name and then renames it, which a member that already has one never needs to do.
 etcd_check_folders() {
   for folder in "$data_dir/member" "$wal_dir"; do
-    ! mountpoint -q "$folder" || die "$folder is a mount point, so it cannot be moved aside. Configure a folder inside it."
+    ! mountpoint -q "$folder" ||
+      die "$folder is a mount point, so it cannot be moved aside. Configure a folder inside it."
     [ "$folder" = "$data_dir/member/wal" ] || [ ! -e "${folder%/*}/" ] || as_unit test -w "${folder%/*}/" ||
       die "The service $unit cannot create $folder. Give it write access to the folder above."
   done
@@ -97,9 +100,12 @@ etcd_check_newcomer() (
   [ "${found%.*}" = "${wanted%.*}" ] || die "It has etcd ${found:-of an unknown version}, but the cluster runs $wanted."
   twin=$(etcd_staying | awk -v url="$url" -v name="$name" '$3 == url || $5 == name { print $5 " (" $3 ")"; exit }')
   [ -z "$twin" ] || die "Its configuration has the name or peer URL of the member $twin."
-  learner=$(printf '%s\n' "$cluster_facts" | awk -v url="$url" -v leaves="$leaving_member" '$3 == "learner" && $4 != url && $2 != leaves "" { print $2; exit }')
-  [ -z "$learner" ] || die "etcd already has a learner. Promote it, or run: etcdctl member remove $(printf %x "$learner")"
-  [ "$leaving" = "$node" ] || ! etcd_serves_another_cluster || die "Its etcd serves another cluster. If that is no longer needed, stop the service $unit."
+  learner=$(printf '%s\n' "$cluster_facts" |
+    awk -v url="$url" -v leaves="$leaving_member" '$3 == "learner" && $4 != url && $2 != leaves "" { print $2; exit }')
+  [ -z "$learner" ] ||
+    die "etcd already has a learner. Promote it, or run: etcdctl member remove $(printf %x "$learner")"
+  [ "$leaving" = "$node" ] || ! etcd_serves_another_cluster ||
+    die "Its etcd serves another cluster. If that is no longer needed, stop the service $unit."
   ! have ip || ! etcd_is_local "$url" || etcd_listens_at "$url" ||
     die "It would join with the peer URL $url from initial-advertise-peer-urls," \
       "but listen-peer-urls does not include that."
@@ -108,7 +114,8 @@ etcd_check_newcomer() (
     need_check "$check"
   done
   etcd_staying | while read -r _ _ peer _; do
-    said=$(etcd_peer "$peer/version" 2>&1) || die "It cannot reach the member at $peer: $(printf '%s\n' "$said" | head -n 1)"
+    said=$(etcd_peer "$peer/version" 2>&1) ||
+      die "It cannot reach the member at $peer: $(printf '%s\n' "$said" | head -n 1)"
   done || exit
   echo "$name will join with the peer URL $url."
   [ ! -e "$data_dir/member" ] || echo "Its data in $data_dir will be moved aside."
@@ -124,7 +131,10 @@ etcd_insist() (
   deadline=$(($(date +%s) + $1))
   shift
   until said=$(etcd_change "$@" 2>&1); do
-    case $said in *unhealthy* | *'not enough started'* | *'in sync with leader'* | *'no leader'*) ;; *) die "$said" ;; esac
+    case $said in
+      *unhealthy* | *'not enough started'* | *'in sync with leader'* | *'no leader'*) ;;
+      *) die "$said" ;;
+    esac
     [ "$(date +%s)" -lt "$deadline" ] || die "$said"
     sleep 1
   done
@@ -153,7 +163,9 @@ etcd_leaving_id() (
   best=$(echo "$ranks" | grep "^${ranks%% *} ") || exit 0
   case $(echo "$best" | wc -l):${best%% *}:$(($(echo "$nodes" | wc -w) - $(etcd_staying | wc -l))) in
     1:[12]:* | 1:3:1) echo "${best#* }" ;;
-    *) die "It is not clear which member ran on $leaving. Remove it with etcdctl, and the host with quoratectl cluster edit." ;;
+    *)
+      die "It is not clear which member ran on $leaving. Remove it with etcdctl, and the host with quoratectl cluster edit."
+      ;;
   esac
 )
 
@@ -175,27 +187,34 @@ etcd_add_learner() (
   printf '%s\n' "$lines" | etcd_member_at "$url" | if read -r id role _ client _; then
     if [ -z "$client" ] || etcd_peer "$url/version" >/dev/null 2>&1; then exit 0; fi
     [ "$role" = learner ] || die "$url is already a voter, but does not respond. Start it."
-    etcd_insist "$refusal_seconds" cluster/member/remove "{\"ID\": \"$id\"}" member remove "$(printf %x "$id")" && etcd_add_learner
+    etcd_insist "$refusal_seconds" cluster/member/remove "{\"ID\": \"$id\"}" member remove "$(printf %x "$id")" &&
+      etcd_add_learner
   else
-    etcd_insist "$refusal_seconds" cluster/member/add "{\"peerURLs\": [\"$url\"], \"isLearner\": true}" member add new --learner --peer-urls "$url"
+    etcd_insist "$refusal_seconds" cluster/member/add "{\"peerURLs\": [\"$url\"], \"isLearner\": true}" \
+      member add new --learner --peer-urls "$url"
   fi
 )
 
 etcd_listed_by_peer() { etcd_peer "$(printf '%s\n' "$cluster_facts" | value_of url)/members"; }
-etcd_has_started() { etcd_listed_by_peer | etcd_member_lines | etcd_member_at "$(etcd_own_url)" | cut -d ' ' -f 4 | grep -q .; }
+etcd_has_started() {
+  etcd_listed_by_peer | etcd_member_lines | etcd_member_at "$(etcd_own_url)" | cut -d ' ' -f 4 | grep -q .
+}
 
 # etcd reads the initial cluster only while it has no data. So it runs once with the present members until it has copied
 # the data, and the host's own configuration stays as it is.
 etcd_first_start() (
   copy_seconds=3000
-  cluster=$(etcd_listed_by_peer | json_flatten | awk -F = -v url="$(etcd_own_url)" -v name="$(etcd_option name default)" '
+  cluster=$(etcd_listed_by_peer | json_flatten |
+    awk -F = -v url="$(etcd_own_url)" -v name="$(etcd_option name default)" '
     $1 ~ /peerURLs/ { printf "%s%s=%s", gap, ($2 == url ? name : "peer-" int($1)), $2; gap = "," }')
   folder=$(mktemp -d /run/etcd-join.XXXXXX) first=''
   trap 'set +e; [ -z "$first" ] || end_process_tree "$first"; rm -rf "$folder"' EXIT
-  environment=$(printf '%s\n' "$environment" | grep -v '^ETCD_\(INITIAL_CLUSTER\|INITIAL_ADVERTISE\|DISCOVERY\|CONFIG_FILE\)' || true)
+  environment=$(printf '%s\n' "$environment" |
+    grep -v '^ETCD_\(INITIAL_CLUSTER\|INITIAL_ADVERTISE\|DISCOVERY\|CONFIG_FILE\)' || true)
   if [ -n "$config_file" ]; then
     if json_flatten <"$config_file" >/dev/null; then # the last duplicate counts
-      tr '\n' ' ' <"$config_file" | sed "s|}[^}]*\$|, \"initial-cluster\": \"$cluster\", \"initial-cluster-state\": \"existing\"}|"
+      tr '\n' ' ' <"$config_file" |
+        sed "s|}[^}]*\$|, \"initial-cluster\": \"$cluster\", \"initial-cluster-state\": \"existing\"}|"
     else
       awk '/^[^ \t#]/ { skip = /^(initial-cluster|discovery|\.\.\.)/ } !skip' "$config_file"
       printf '%s\n' "initial-cluster: '$cluster'" 'initial-cluster-state: existing'
@@ -203,7 +222,8 @@ etcd_first_start() (
     chown -R "$(as_unit id -u)" "$folder"
     arguments=--config-file=$folder/etcd.yml
   else
-    arguments=$(printf '%s\n' ${arguments:+"$arguments"} --discovery-srv= "--initial-advertise-peer-urls=$(etcd_own_url)" \
+    arguments=$(printf '%s\n' ${arguments:+"$arguments"} \
+      --discovery-srv= "--initial-advertise-peer-urls=$(etcd_own_url)" \
       "--initial-cluster=$cluster" --initial-cluster-state=existing)
   fi
   launch=$(etcd_launcher "$(command -v -- "$binary")")
@@ -255,7 +275,9 @@ etcd_join() (
 
 etcd_promote() (
   catch_up_seconds=3000
-  line=$(etcd_members | etcd_member_lines | etcd_member_at "$(etcd_new_url)" | grep .) || die "$newcomer is not a member."
+  line=$(etcd_members | etcd_member_lines | etcd_member_at "$(etcd_new_url)" | grep .) ||
+    die "$newcomer is not a member."
   case $line in *' voter '*) exit 0 ;; esac
-  etcd_insist "$catch_up_seconds" cluster/member/promote "{\"ID\": \"${line%% *}\"}" member promote "$(printf %x "${line%% *}")"
+  etcd_insist "$catch_up_seconds" cluster/member/promote "{\"ID\": \"${line%% *}\"}" \
+    member promote "$(printf %x "${line%% *}")"
 )

@@ -13,19 +13,23 @@ etcd_own_url() {
 etcd_peer() (
   url=$1 cert='' key='' ca=''
   shift
-  case $url in https:*)
-    cert=$(etcd_file peer-client-cert-file "$(etcd_option peer-cert-file)") key=$(etcd_file peer-client-key-file "$(etcd_option peer-key-file)")
-    ca=$(etcd_file peer-trusted-ca-file)
-    if [ -z "$cert" ] && etcd_is_on peer-auto-tls; then set -- -k "$@"; fi
-    ;;
+  case $url in
+    https:*)
+      cert=$(etcd_file peer-client-cert-file "$(etcd_option peer-cert-file)") \
+      key=$(etcd_file peer-client-key-file "$(etcd_option peer-key-file)")
+      ca=$(etcd_file peer-trusted-ca-file)
+      if [ -z "$cert" ] && etcd_is_on peer-auto-tls; then set -- -k "$@"; fi
+      ;;
   esac
-  exec curl -q -fgsS --http1.1 -m "${peer_seconds:-2}" --connect-timeout 2 --noproxy '*' ${ca:+--cacert "$ca"} ${cert:+--cert "$cert" --key "$key"} "$@" --url "$url"
+  exec curl -q -fgsS --http1.1 -m "${peer_seconds:-2}" --connect-timeout 2 --noproxy '*' ${ca:+--cacert "$ca"} \
+    ${cert:+--cert "$cert" --key "$key"} "$@" --url "$url"
 )
 
 # Turns a member list in JSON into lines: ID voter|learner PEER-URL CLIENT-URL NAME. A member that has never run
 # lacks the last two.
 etcd_member_lines() {
-  json_flatten | awk '{ sub(/^members\./, ""); at = index($0, "="); is[tolower(substr($0, 1, at - 1))] = substr($0, at + 1) }
+  json_flatten |
+    awk '{ sub(/^members\./, ""); at = index($0, "="); is[tolower(substr($0, 1, at - 1))] = substr($0, at + 1) }
     END { for (n = 0; (n ".id") in is; n++) print is[n ".id"], is[n ".islearner"] == "true" ? "learner" : "voter", is[n ".peerurls.0"], is[n ".clienturls.0"], is[n ".name"]
       exit !n }'
 }
@@ -45,17 +49,22 @@ etcd_read_members() {
 }
 
 # Prints the peer URLs of the other voters. Needs etcd_read_members.
-etcd_other_urls() { printf '%s\n' "$member_lines" | awk -v own="$(etcd_own_url)" '$2 == "voter" && $3 != own { print $3 }'; }
+etcd_other_urls() {
+  printf '%s\n' "$member_lines" | awk -v own="$(etcd_own_url)" '$2 == "voter" && $3 != own { print $3 }'
+}
 
 etcd_url_host() { printf '%s\n' "$1" | sed 's|^[a-z]*://||; s/:[0-9]*$//; s/[][]//g'; }
-etcd_addresses() { for name; do
-  printf '%s\n' "$name"
-  getent ahosts "$name" | cut -d ' ' -f 1
-done; }
+etcd_addresses() {
+  for name; do
+    printf '%s\n' "$name"
+    getent ahosts "$name" | cut -d ' ' -f 1
+  done
+}
 
 # URL. Succeeds if one of the host's own addresses is in it.
 etcd_is_local() {
-  observe ip -o address | awk '{ sub(/\/.*/, "", $4); print $4 }' | grep -qxF "$(etcd_addresses "$(etcd_url_host "$1")")"
+  observe ip -o address | awk '{ sub(/\/.*/, "", $4); print $4 }' |
+    grep -qxF "$(etcd_addresses "$(etcd_url_host "$1")")"
 }
 
 # URL. Succeeds if a call to it would arrive at one of listen-peer-urls.
@@ -75,7 +84,8 @@ etcd_listens_at() (
 
 # URL [REVISION]. Prints the current revision, the compacted one, and the hash of the history from there to REVISION.
 etcd_hash() {
-  etcd_peer "$1/members/hashkv" -X GET -d "{\"revision\": ${2:-0}}" 2>/dev/null | awk -F '[{}":, ]+' '{ for (n = 1; n < NF; n++) is[$n] = $(n + 1) }
+  etcd_peer "$1/members/hashkv" -X GET -d "{\"revision\": ${2:-0}}" 2>/dev/null |
+    awk -F '[{}":, ]+' '{ for (n = 1; n < NF; n++) is[$n] = $(n + 1) }
     END { if (!("hash" in is)) exit 1; print is["revision"], (is["compact_revision"] > 0 ? is["compact_revision"] : 0), is["hash"] }'
 }
 
@@ -135,7 +145,8 @@ etcd_data_agrees() (
 etcd_check_own_peer() (
   etcd_read_process || die "etcd is not running."
   etcd_read_members || true # the connection below says why
-  error=$(etcd_peer "$(etcd_own_url)/version" 2>&1) || die "A new connection to the peer $(etcd_own_url) fails: $(printf '%s\n' "$error" | head -n 1)"
+  error=$(etcd_peer "$(etcd_own_url)/version" 2>&1) ||
+    die "A new connection to the peer $(etcd_own_url) fails: $(printf '%s\n' "$error" | head -n 1)"
 )
 
 # Open connections outlive a certificate or a firewall rule, so this makes new ones, with the files that a
@@ -151,7 +162,9 @@ etcd_check_peers() (
     code=0 error=$(etcd_peer "$url/version" 2>&1) || code=$?
     case $code in
       0) reached=${error:+yes} ;;
-      35 | 51 | 52 | 55 | 56 | 60) die "A new connection to the peer $url fails: $(printf '%s\n' "$error" | head -n 1)" ;;
+      35 | 51 | 52 | 55 | 56 | 60)
+        die "A new connection to the peer $url fails: $(printf '%s\n' "$error" | head -n 1)"
+        ;;
       58 | 77) not_verified "curl cannot use the peer certificates: $error" ;;
     esac
   done

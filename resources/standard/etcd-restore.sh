@@ -12,19 +12,25 @@ etcd_snapshot_intact() {
 etcd_snapshot_with_etcdctl() (
   closed=$(mktemp -d "$1.XXXXXX") || exit
   trap 'rm -rf "$closed"' EXIT
-  mkdir -m 777 "$closed/open" && cd "$closed/open" && etcd_ctl snapshot save db && mv db .. && [ ! -L ../db ] && mv ../db "$1"
+  mkdir -m 777 "$closed/open" && cd "$closed/open" && etcd_ctl snapshot save db && mv db .. &&
+    [ ! -L ../db ] && mv ../db "$1"
 )
 
 etcd_snapshot_from_gateway() (
   umask 077
-  etcd_http /v3/maintenance/snapshot -f -m 0 -d '{}' | awk -F '"' '{ for (i = 2; i < NF; i++) if ($i == "blob") print $(i + 2) }' | base64 -d >"$1"
+  etcd_http /v3/maintenance/snapshot -f -m 0 -d '{}' |
+    awk -F '"' '{ for (i = 2; i < NF; i++) if ($i == "blob") print $(i + 2) }' | base64 -d >"$1"
   (etcd_snapshot_intact "$1") 2>/dev/null ||
     die "etcd's JSON gateway sent no complete snapshot, and etcdctl does not work: $(etcd_ctl endpoint status 2>&1 | tail -n 1)"
 )
 
 # FILE
 etcd_snapshot_save() {
-  if has_etcdctl; then etcd_snapshot_with_etcdctl "$1"; else etcd_snapshot_from_gateway "$1"; fi && etcd_snapshot_intact "$1"
+  if has_etcdctl; then
+    etcd_snapshot_with_etcdctl "$1"
+  else
+    etcd_snapshot_from_gateway "$1"
+  fi && etcd_snapshot_intact "$1"
 }
 
 # FILE. A copy of a member's database has no SHA-256. It consists of whole pages, and starts with bbolt's signature.
@@ -47,9 +53,12 @@ etcd_container_tools() {
 
 # Reads the configuration. Sets $server, $tool, the service's $owner, and the $runner who may run the two programs.
 etcd_snapshot_tools() {
-  [ "$installed_by" != container ] || die "etcd runs in a container. Use the restore procedure of the tool that deployed it."
+  [ "$installed_by" != container ] ||
+    die "etcd runs in a container. Use the restore procedure of the tool that deployed it."
   owner=$([ -z "$unit" ] || service_property User) home=$([ -z "$unit" ] || service_property WorkingDirectory)
-  case $home in /*) [ -d "$home" ] || die "The service $unit needs the folder $home. Create it for the user ${owner:-root}." ;; esac
+  case $home in
+    /*) [ -d "$home" ] || die "The service $unit needs the folder $home. Create it for the user ${owner:-root}." ;;
+  esac
   etcd_read_disk
   server=${program:-$([ -n "$unsure" ] || command -v -- "$binary")}
   [ -n "$server" ] || die "The path of etcd is not known. Give the setting program."
@@ -71,7 +80,8 @@ etcd_can_bump() { etcd_snapshot restore --help | grep -q -e --bump-revision; }
 
 # FOLDER. Recreates it, private to $runner, with a copy of the snapshot.
 etcd_snapshot_copy() {
-  rm -rf "$1" && mkdir -m 700 "$1" && chown -h "$runner" "$1" && run_as "$runner" dd of="$1/snapshot" bs=1M status=none <"$package"
+  rm -rf "$1" && mkdir -m 700 "$1" && chown -h "$runner" "$1" &&
+    run_as "$runner" dd of="$1/snapshot" bs=1M status=none <"$package"
 }
 
 # Without a record, the snapshot's own entries tell its version and its members.
@@ -100,7 +110,8 @@ etcd_snapshot_check() {
     } | tr , '\n' | sed '/./!d; s/.*=//; s/.*/"&"/')" "$package" ||
       die "The snapshot is from another cluster: it lists none of this cluster's peer URLs."
   fi
-  printf '%s\n' "$made_by" "$installed" | sort -CV || die "The snapshot is from etcd $made_by, which is newer than the installed $installed."
+  printf '%s\n' "$made_by" "$installed" | sort -CV ||
+    die "The snapshot is from etcd $made_by, which is newer than the installed $installed."
 }
 
 # Starts it as a cluster of one, on a network of its own. The metric needs no password.
@@ -141,13 +152,19 @@ etcd_restore_locate() {
     die "$unsure Set ETCD_NAME, ETCD_DATA_DIR and ETCD_INITIAL_ADVERTISE_PEER_URLS in the unit."
   member_dir=$(realpath -m "$data_dir/member") log_dir=''
   [ "$wal_dir" = "$data_dir/member/wal" ] || log_dir=$(realpath -m "$wal_dir")
-  case $log_dir/ in "$member_dir"/* | "${member_dir%member}") die "The folders $wal_dir and $member_dir are nested, so they cannot be moved aside." ;; esac
-  ! mountpoint -q "$member_dir/wal" || die "$member_dir/wal is a mount point, so it cannot be moved aside. Mount it elsewhere and set wal-dir."
+  case $log_dir/ in
+    "$member_dir"/* | "${member_dir%member}")
+      die "The folders $wal_dir and $member_dir are nested, so they cannot be moved aside."
+      ;;
+  esac
+  ! mountpoint -q "$member_dir/wal" ||
+    die "$member_dir/wal is a mount point, so it cannot be moved aside. Mount it elsewhere and set wal-dir."
 }
 
 etcd_restore_check() {
   log_bytes=200000000
-  [ "$kind" != learner ] || die "A restore would make this learner a voter. Stop it and confirm that it is off; add it again afterwards."
+  [ "$kind" != learner ] ||
+    die "A restore would make this learner a voter. Stop it and confirm that it is off; add it again afterwards."
   etcd_restore_locate
   need_space "${log_dir:-$member_dir}" "$log_bytes"
 }
@@ -199,12 +216,15 @@ etcd_restore_beside() { if mountpoint -q "$1"; then echo "$1/quorate.$2"; else e
 etcd_restore_unpack() {
   revisions_per_second=100000 clock_start=1700000000 bump_default=1000000000 spare_bytes=200000000
   etcd_restore_locate
-  [ "$(printf %s "$all_peer" | wc -l)" = "$(echo "$nodes" | wc -w)" ] || die "The name and peer URL of a member are missing. Start the restore again."
-  list=$(printf %s "$all_peer" | awk '{ for (n = split($3, url, ","); n; n--) printf "%s%s=%s", seen++ ? "," : "", $2, url[n] }')
+  [ "$(printf %s "$all_peer" | wc -l)" = "$(echo "$nodes" | wc -w)" ] ||
+    die "The name and peer URL of a member are missing. Start the restore again."
+  list=$(printf %s "$all_peer" |
+    awk '{ for (n = split($3, url, ","); n; n--) printf "%s%s=%s", seen++ ? "," : "", $2, url[n] }')
   need_tools curl # without it, every other member would seem to be stopped
   for other in $(etcd_option initial-cluster | tr , ' '); do
     case ,$list, in *",${other%%=*}="* | *"=${other#*=},"*) continue ;; esac
-    ! etcd_peer "${other#*=}/version" >/dev/null 2>&1 || die "The member $other is still running, but is not part of this restore. Stop it first."
+    ! etcd_peer "${other#*=}/version" >/dev/null 2>&1 ||
+      die "The member $other is still running, but is not part of this restore. Stop it first."
   done
   work=$(etcd_restore_beside "$member_dir" restoring)
   [ -d "$data_dir" ] || install -d -m 700 -o "$owner" -g "$(id -g "$owner")" "$data_dir"
@@ -212,7 +232,9 @@ etcd_restore_unpack() {
   need_space "$work" $((2 * $(wc -c <"$package") + spare_bytes))
   etcd_snapshot_copy "$work"
   status=$(etcd_snapshot status "$work/snapshot" -w json)
-  bump=$((($(date -d "$started" +%s) - clock_start) * revisions_per_second - $(echo "$status" | json_flatten | value_of revision)))
+  bump=$((($(date -d "$started" +%s) - clock_start) * revisions_per_second - $(
+    echo "$status" | json_flatten | value_of revision
+  )))
   case $all_peer in
     *revisions-fall*)
       set --
@@ -230,7 +252,9 @@ etcd_restore_unpack() {
     rm -rf "$log_work" && mkdir -p "$log_work" && mv -T "$work/new/wal" "$log_work/new" || exit
   fi
   printf '%s\n' "$member_dir" ${log_dir:+"$log_dir"} >"$QUORATE_DIR/restore-$unit"
-  while read -r folder; do chown -hR "$owner:$(id -g "$owner")" "$(etcd_restore_beside "$folder" restoring)/new"; done <"$QUORATE_DIR/restore-$unit"
+  while read -r folder; do
+    chown -hR "$owner:$(id -g "$owner")" "$(etcd_restore_beside "$folder" restoring)/new"
+  done <"$QUORATE_DIR/restore-$unit"
   sync -f "$work" "${log_work:-$work}" "$QUORATE_DIR"
 }
 
@@ -254,7 +278,8 @@ etcd_restore_stop() {
 
 # FROM TO
 etcd_restore_move() {
-  find "$1" -mindepth 1 -maxdepth 1 ! -name 'quorate.*' ! -name lost+found -exec mv -t "$2" {} + && sync "$1" "$2" "$2/.."
+  find "$1" -mindepth 1 -maxdepth 1 ! -name 'quorate.*' ! -name lost+found -exec mv -t "$2" {} + &&
+    sync "$1" "$2" "$2/.."
 }
 
 # FUNCTION. Calls it for each $folder, with $work and $aside. A step that the operator gave up on may still be running.
@@ -262,7 +287,8 @@ etcd_restore_each() {
   {
     flock 0
     while read -r folder; do
-      work=$(etcd_restore_beside "$folder" restoring) aside=$(etcd_restore_beside "$folder" "before-$(echo "$started" | tr -d :-)")
+      work=$(etcd_restore_beside "$folder" restoring) \
+      aside=$(etcd_restore_beside "$folder" "before-$(echo "$started" | tr -d :-)")
       "$1"
     done
   } <"$QUORATE_DIR/restore-$unit"
@@ -312,7 +338,8 @@ etcd_restore_start() {
   elif [ -e "$lock" ]; then
     etcd_restore_each etcd_restore_swap_back
     wanted=$(sed -n "s/^# State before $started: //p" "$lock")
-    [ -n "$wanted" ] || die "etcd was not started: an earlier restore was left unfinished, so the members' data may differ. Restore again."
+    [ -n "$wanted" ] ||
+      die "etcd was not started: an earlier restore was left unfinished, so the members' data may differ. Restore again."
     echo "The snapshot was not restored. This member has its former data."
     (etcd_read_disk && etcd_has_data) || wanted=inactive
   fi

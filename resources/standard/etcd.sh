@@ -7,12 +7,14 @@
 etcd_http() (
   url=${http_endpoint:-$endpoint}$1
   shift
-  exec curl -q -gsS -m "${q_request_seconds:-2}" --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "${key_file:-$cert_file}"} "$@" --url "$url"
+  exec curl -q -gsS -m "${q_request_seconds:-2}" --noproxy '*' ${ca_file:+--cacert "$ca_file"} \
+    ${cert_file:+--cert "$cert_file" --key "${key_file:-$cert_file}"} "$@" --url "$url"
 )
 
 # etcdctl refuses a flag whose variable is also set.
 etcd_ctl() (
-  unset ETCDCTL_ENDPOINTS ETCDCTL_CACERT ETCDCTL_CERT ETCDCTL_KEY ETCDCTL_WRITE_OUT ETCDCTL_COMMAND_TIMEOUT ETCDCTL_USER ETCDCTL_PASSWORD
+  unset ETCDCTL_ENDPOINTS ETCDCTL_CACERT ETCDCTL_CERT ETCDCTL_KEY ETCDCTL_WRITE_OUT ETCDCTL_COMMAND_TIMEOUT \
+    ETCDCTL_USER ETCDCTL_PASSWORD
   export ETCDCTL_API=3 NO_PROXY='*' no_proxy='*'
   [ -z "${etcd_password:-}" ] || export ETCDCTL_USER="${etcd_user:-root}:${etcd_password:-}"
   run_trusted "${etcdctl:-etcdctl}" --endpoints "$endpoint" ${ca_file:+--cacert "$ca_file"} \
@@ -25,10 +27,11 @@ etcd_denied() { case $1 in *'etcdserver: '*user* | *'etcdserver: permission deni
 # Signing in is slow and needs the quorum, so it comes last.
 etcd_ask() (
   reply=$(etcd_http "/v3/$1" -d '{}') || exit
-  case $reply in *'"header"'* | *'for learner'*)
-    printf '%s\n' "$reply"
-    exit
-    ;;
+  case $reply in
+    *'"header"'* | *'for learner'*)
+      printf '%s\n' "$reply"
+      exit
+      ;;
   esac
   shift
   etcd_ctl_json "$@"
@@ -47,7 +50,10 @@ etcd_status() { etcd_ask maintenance/status endpoint status; }
 etcd_members() { etcd_ask cluster/member/list member list; }
 
 # NAME. Prints a field of the status.
-etcd_field() { etcd_status | json_flatten | awk -F = -v name="$1" '$1 == name || $1 == "0.Status." name { print found = $2 } END { exit found == "" }'; }
+etcd_field() {
+  etcd_status | json_flatten |
+    awk -F = -v name="$1" '$1 == name || $1 == "0.Status." name { print found = $2 } END { exit found == "" }'
+}
 
 # Otherwise the JSON gateway does the work.
 has_etcdctl() { etcd_ctl endpoint status >/dev/null 2>&1; }
@@ -57,7 +63,8 @@ etcd_change() (
   path=$1 body=$2
   shift 2
   if has_etcdctl; then
-    reply=$(etcd_ctl --command-timeout "${change_seconds:-30}s" "$@" 2>&1) || die "$(printf '%s\n' "$reply" | tail -n 1)"
+    reply=$(etcd_ctl --command-timeout "${change_seconds:-30}s" "$@" 2>&1) ||
+      die "$(printf '%s\n' "$reply" | tail -n 1)"
   else
     reply=$(etcd_http "/v3/$path" -m "${change_seconds:-30}" -w ' %{http_code}' -d "$body") || exit
     [ "${reply##* }" = 200 ] || die "etcd answered: ${reply% *}"
@@ -65,11 +72,15 @@ etcd_change() (
 )
 
 # Prints a line for each alarm: MEMBER NAME.
-etcd_alarms() { etcd_status | grep -o '\(memberID: *[0-9]* *\)\{0,1\}alarm: *[A-Z]*' | sed 's/^alarm/0 &/; s/[a-zA-Z]*: *//g; s/  */ /'; }
+etcd_alarms() {
+  etcd_status | grep -o '\(memberID: *[0-9]* *\)\{0,1\}alarm: *[A-Z]*' |
+    sed 's/^alarm/0 &/; s/[a-zA-Z]*: *//g; s/  */ /'
+}
 
 etcd_disarm() {
   etcd_alarms | while read -r id name; do
-    etcd_change maintenance/alarm "{\"action\": \"DEACTIVATE\", \"memberID\": \"$id\", \"alarm\": \"$name\"}" alarm disarm || exit
+    etcd_change maintenance/alarm "{\"action\": \"DEACTIVATE\", \"memberID\": \"$id\", \"alarm\": \"$name\"}" \
+      alarm disarm || exit
   done
 }
 
@@ -78,15 +89,18 @@ etcd_health() { etcd_http /health "$@"; }
 
 # The same program also serves as a proxy. In the service $unit, it may have any name.
 etcd_pid() (
-  if [ -n "${unit:-}" ] && pid=$(service_property MainPID) && read -r name 2>/dev/null <"/proc/$pid/comm" && [ "$name" = etcd ]; then
+  if [ -n "${unit:-}" ] && pid=$(service_property MainPID) && read -r name 2>/dev/null <"/proc/$pid/comm" &&
+    [ "$name" = etcd ]; then
     echo "$pid"
     exit
   fi
   for pid in $(process_list etcd); do
-    case $(process_arguments "$pid" | head -n 1) in grpc-proxy | gateway) ;; *)
-      echo "$pid"
-      exit
-      ;;
+    case $(process_arguments "$pid" | head -n 1) in
+      grpc-proxy | gateway) ;;
+      *)
+        echo "$pid"
+        exit
+        ;;
     esac
   done
   [ -n "${unit:-}" ] && [ "$(service_property ActiveState)" = active ] && service_pid "$unit"
@@ -113,7 +127,9 @@ $2
 LINES
 }
 
-etcd_file_options() { yaml_flatten <"$1" | sed 's/^client-transport-security\.//; s/^peer-transport-security\./peer-/'; }
+etcd_file_options() {
+  yaml_flatten <"$1" | sed 's/^client-transport-security\.//; s/^peer-transport-security\./peer-/'
+}
 
 # PID. Prints FLAG=VALUE lines. With a configuration file, etcd ignores its flags and variables.
 etcd_options() (
@@ -179,7 +195,8 @@ etcd_nearby_identities() (
   keys=$(echo "$files" | xargs -rd '\n' grep -ls 'PRIVATE KEY-----' | while read -r file; do
     printf '%s\n' "$(openssl pkey -passin pass: -pubout -in "$file" 2>/dev/null | cksum)=$file"
   done)
-  echo "$files" | xargs -rd '\n' openssl verify -trusted "$trusted" -partial_chain -purpose sslclient "$@" 2>/dev/null | sed -n 's/: OK$//p' |
+  echo "$files" | xargs -rd '\n' openssl verify -trusted "$trusted" -partial_chain -purpose sslclient "$@" 2>/dev/null |
+    sed -n 's/: OK$//p' |
     while read -r file; do
       key=$(echo "$keys" | value_of "$(openssl x509 -noout -pubkey -in "$file" | cksum)")
       [ -z "$key" ] || openssl x509 -noout -text -in "$file" | grep -q CA:TRUE || printf '%s\n' "$file|$key"
@@ -207,7 +224,8 @@ etcd_try_identities() {
 etcd_connect() {
   trusted=$(etcd_file trusted-ca-file) chosen=${ca_file:-} code='' searches=
   served=$(etcd_file cert-file "$(etcd_option data-dir "$(etcd_option name default).etcd")/fixtures/client/cert.pem")
-  [ -n "${cert_file:-}" ] || [ -z "$trusted" ] || searches=yes cert_file=$served key_file=${key_file:-$(etcd_file key-file)}
+  [ -n "${cert_file:-}" ] || [ -z "$trusted" ] ||
+    searches=yes cert_file=$served key_file=${key_file:-$(etcd_file key-file)}
   urls=${endpoint:-$(
     etcd_urls listen-client-urls http://127.0.0.1:2379
     etcd_urls advertise-client-urls
@@ -240,7 +258,8 @@ etcd_connect() {
 etcd_guess_identity() {
   [ -n "$searches" ] && have openssl || return 0
   pairs=$(etcd_nearby_identities -no_check_time)
-  pair=$(printf '%s\n' "$pairs" | grep -F -m 1 -e "$served|" || printf '%s\n' "$pairs" | grep -F -m 1 -e "$(etcd_file peer-cert-file /)|" ||
+  pair=$(printf '%s\n' "$pairs" | grep -F -m 1 -e "$served|" ||
+    printf '%s\n' "$pairs" | grep -F -m 1 -e "$(etcd_file peer-cert-file /)|" ||
     printf '%s\n' "$pairs" | grep -m 1 .) || return 0
   cert_file=${pair%|*} key_file=${pair#*|}
 }
@@ -249,13 +268,15 @@ etcd_guess_identity() {
 # certificates as a client, to its peers and its own gateway, unless it has separate ones for that.
 etcd_certificates() (
   clients=$(etcd_urls listen-client-urls | grep -m 1 ^https) peers=$(etcd_urls listen-peer-urls | grep -m 1 ^https)
-  gateway=$(etcd_file client-cert-file) caller=$(etcd_file peer-client-cert-file) peer_ca=$(etcd_file peer-trusted-ca-file)
+  gateway=$(etcd_file client-cert-file) caller=$(etcd_file peer-client-cert-file) \
+  peer_ca=$(etcd_file peer-trusted-ca-file)
   server="key=$(etcd_file key-file)|served=$clients|names=$(etcd_option advertise-client-urls),$endpoint|trusted-by=CA|usages=server"
   peer="key=$(etcd_file peer-key-file)|served=$peers|names=$(etcd_option initial-advertise-peer-urls)|trusted-by=peer CA|usages=server"
   [ -n "$gateway" ] || server=$server${trusted:+,client}
   [ -n "$caller" ] || peer=$peer${peer_ca:+,client}
-  printf 'certificate=%s\n' "server|$clients" "server|$(etcd_file cert-file)|$server" "CA|$trusted" "CA|${ca_file#"$served"}" \
-    "peer|$peers" "peer|$(etcd_file peer-cert-file)|$peer" "peer|$caller|key=$(etcd_file peer-client-key-file)|trusted-by=peer CA|usages=client" \
+  printf 'certificate=%s\n' "server|$clients" "server|$(etcd_file cert-file)|$server" "CA|$trusted" \
+    "CA|${ca_file#"$served"}" "peer|$peers" "peer|$(etcd_file peer-cert-file)|$peer" \
+    "peer|$caller|key=$(etcd_file peer-client-key-file)|trusted-by=peer CA|usages=client" \
     "peer CA|$peer_ca" "client|$gateway|key=$(etcd_file client-key-file)|trusted-by=CA|usages=client" \
     "client|${cert_file:-}|key=${key_file:-${cert_file:-}}|trusted-by=CA|usages=client" | grep '|\(/\|https:\)' || true
 )

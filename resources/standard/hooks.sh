@@ -7,9 +7,11 @@ hooks_are_protected() (
   [ "$(id -u)" = 0 ] || die "Hooks run as root, but this system definition does not use sudo."
   for path; do
     owner=$(path_owner "$path") || exit
-    [ "$owner" = 0 ] || die "The user $(id -nu "$owner" 2>/dev/null || echo "$owner") can change $path. Make it writable only by root."
+    [ "$owner" = 0 ] ||
+      die "The user $(id -nu "$owner" 2>/dev/null || echo "$owner") can change $path. Make it writable only by root."
     # Anyone could add a file to a folder with the sticky bit.
-    [ -z "$(find -H "${path%/*}" -prune -perm -002)" ] || die "Several users can change ${path%/*}. Make it writable only by root."
+    [ -z "$(find -H "${path%/*}" -prune -perm -002)" ] ||
+      die "Several users can change ${path%/*}. Make it writable only by root."
   done
 )
 
@@ -42,10 +44,11 @@ hook_run() (
     '') check_hooks ;;
     *) hooks_are_protected "$file" ;;
   esac || exit
-  case ${q_hook_task-}:$q_hook_last in yes:after-*)
-    : >"$due"
-    cleanup_task "$due" "The after-node hooks have not run. Run them when the node is healthy, then delete $due"
-    ;;
+  case ${q_hook_task-}:$q_hook_last in
+    yes:after-*)
+      : >"$due"
+      cleanup_task "$due" "The after-node hooks have not run. Run them when the node is healthy, then delete $due"
+      ;;
   esac
   [ -n "$q_hook" ] || exit 0
   # shellcheck disable=SC2016 # env itself would take a name with an equals sign for a variable

@@ -44,7 +44,8 @@ host_units() (
   while [ -n "$wanted" ]; do
     # shellcheck disable=SC2086
     units=$(set -f && printf '%s\n\n' "$units" && printf 'Asked=%s\n' $wanted &&
-      systemctl show --all -p Id,Names,LoadState,SubState,UnitFileState,FragmentPath,DropInPaths,BusName,RuntimeMaxUSec \
+      systemctl show --all \
+        -p Id,Names,LoadState,SubState,UnitFileState,FragmentPath,DropInPaths,BusName,RuntimeMaxUSec \
         -p WantedBy,RequiredBy,BoundBy,UpheldBy,TriggeredBy,ActiveEnterTimestampMonotonic -- $wanted) || exit
     classes=$(classify_units "$1" "$units" "$goal")
     wanted=$(printf '%s\n' "$classes" | sed -n 's/^? //p')
@@ -57,10 +58,11 @@ classify_units() (
   short_lived_seconds=600
   {
     echo "$1" | sed 's/.* /Listens=/'
-    printf 'Link=%s\n' /etc/systemd/system/*.target.*/* /lib/systemd/system/*.target.*/* /usr/lib/systemd/system/*.target.*/* \
-      /run/systemd/generator*/*.target.*/* /usr/share/dbus-1/system-services/*
+    printf 'Link=%s\n' /etc/systemd/system/*.target.*/* /lib/systemd/system/*.target.*/* \
+      /usr/lib/systemd/system/*.target.*/* /run/systemd/generator*/*.target.*/* /usr/share/dbus-1/system-services/*
     printf '%s\n\n' "$2"
-  } | awk -v goal="$3" -v own="${unit-}" -v now="$(observe cut -d . -f 1 /proc/uptime)" -v short="$short_lived_seconds" '
+  } |
+    awk -v goal="$3" -v own="${unit-}" -v now="$(observe cut -d . -f 1 /proc/uptime)" -v short="$short_lived_seconds" '
     function spread(kind,  more, id, n, by) {
       do {
         more = 0
@@ -147,7 +149,9 @@ check_boot_mounts() (
       case ,$options, in *,noauto,*) ;; *) continue ;; esac
     fi
     name=$(observe systemd-escape -p --suffix=mount "$at")
-    case $(service_property UnitFileState "$name"):$(service_property RequiredBy "$name") in enabled:* | static:?* | disabled:?*) continue ;; esac
+    case $(service_property UnitFileState "$name"):$(service_property RequiredBy "$name") in
+      enabled:* | static:?* | disabled:?*) continue ;;
+    esac
     case $(service_property UnitFileState "$name"):$(service_property WantedBy "$name") in
       static:*.target*) continue ;; # such as /tmp on Debian 13
       disabled:*) ;;
@@ -156,8 +160,14 @@ check_boot_mounts() (
     printf '%s, ' "$at"
   done)
   absent=$(findmnt -sln -o SOURCE,OPTIONS,FSTYPE,TARGET | while read -r source options type at; do
-    case ,$options,$type,$at, in *,noauto,* | *,x-systemd.automount,* | *,swap,* | *,/,) continue ;; *,nofail,*) mountpoint -q "$at" || continue ;; esac
-    case $source in /dev/*) [ -e "$source" ] ;; *UUID=* | *LABEL=*) findfs "$source" >/dev/null 2>&1 ;; esac || printf '%s for %s, ' "$source" "$at"
+    case ,$options,$type,$at, in
+      *,noauto,* | *,x-systemd.automount,* | *,swap,* | *,/,) continue ;;
+      *,nofail,*) mountpoint -q "$at" || continue ;;
+    esac
+    case $source in
+      /dev/*) [ -e "$source" ] ;;
+      *UUID=* | *LABEL=*) findfs "$source" >/dev/null 2>&1 ;;
+    esac || printf '%s for %s, ' "$source" "$at"
   done)
   [ -z "$lost" ] || echo "Mounted, but would not be mounted at boot: ${lost%, }."
   [ -z "$absent" ] || echo "/etc/fstab names a device that does not exist: ${absent%, }."
@@ -220,7 +230,8 @@ check_space() (
 check_exec() (
   [ "${installed_by-}" = container ] || [ ! -f "${program-}" ] || set -- "$@" "$(readlink -f "$program")"
   if is_occasion patch-os || { is_occasion install && [ "${installed_by-}" = deb ]; }; then
-    [ ! -s /var/lib/dpkg/status ] || apt-config dump DPkg::Pre-Invoke | grep remount >/dev/null || set -- "$@" /var/lib/dpkg/info
+    [ ! -s /var/lib/dpkg/status ] || apt-config dump DPkg::Pre-Invoke | grep remount >/dev/null ||
+      set -- "$@" /var/lib/dpkg/info
   fi
   [ $# -gt 0 ] || not_applicable
   for folder; do need_exec "$folder"; done

@@ -2,7 +2,9 @@
 # shellcheck shell=sh disable=SC2154 # the caller sets $pid
 
 # nginx's process title is all that is left of its arguments.
-nginx_file() { tr '\0' ' ' <"/proc/${pid:-$(service_pid || echo self)}/cmdline" | sed -n 's/^nginx.* -c \([^ ]*\).*/\1/p'; }
+nginx_file() {
+  tr '\0' ' ' <"/proc/${pid:-$(service_pid || echo self)}/cmdline" | sed -n 's/^nginx.* -c \([^ ]*\).*/\1/p'
+}
 
 # Prints USE=FILE|KEY|LISTENERS|NAMES for each certificate of the nginx with $pid, and tls=ADDRESS for each listener
 # that serves one.

@@ -9,7 +9,9 @@ package_manager() {
     echo dnf
   elif have zypper; then
     echo zypper
-  else die "This host has none of apt, dnf and zypper."; fi
+  else
+    die "This host has none of apt, dnf and zypper."
+  fi
 }
 
 # COMMAND… Runs it with the proxy variables of a login, which sudo and systemd drop. Those that are set stay.
@@ -18,7 +20,8 @@ with_proxy() (
     sed 's/^[[:space:]]*\(export  *\)\{0,1\}//; s/=["'\'']\(.*\)["'\''].*/=\1/' /etc/environment 2>/dev/null
     timeout 10 sh -c '. /etc/profile >/dev/null; env' </dev/null 2>/dev/null
   ) || true
-  for name in http_proxy https_proxy ftp_proxy all_proxy no_proxy HTTP_PROXY HTTPS_PROXY FTP_PROXY ALL_PROXY NO_PROXY; do
+  for name in http_proxy https_proxy ftp_proxy all_proxy no_proxy \
+    HTTP_PROXY HTTPS_PROXY FTP_PROXY ALL_PROXY NO_PROXY; do
     case $login in *"$name="*) ;; *) continue ;; esac
     value=$(printenv "$name" || printf '%s\n' "$login" | value_of "$name")
     [ -z "$value" ] || export "$name=$value"
@@ -31,7 +34,8 @@ package_wait() (
   limit=${lock_seconds:-300} waited=0
   while holder=$(lslocks -rno COMMAND,PID,PATH 2>/dev/null |
     awk '$3 ~ /\/((dpkg|apt\/lists|apt\/archives)\/lock(-frontend)?|\.rpm\.lock)$/ { print $1 " (process " $2 ")"; exit }' | grep .); do
-    [ "$waited" -lt "$limit" ] || die "$holder still holds the package manager's lock after $limit s. Try again when it has finished."
+    [ "$waited" -lt "$limit" ] ||
+      die "$holder still holds the package manager's lock after $limit s. Try again when it has finished."
     [ "$waited" != 0 ] || echo "Waiting for $holder to release the package manager's lock."
     waited=$((waited + 1))
     sleep 1
@@ -54,7 +58,9 @@ apt_files() (
   for file in "$package_dir"/*.deb; do
     # apt takes what follows a colon, such as that of an epoch, for an architecture.
     # It then installs nothing, and succeeds.
-    case $file in *:*) links=${links:-$(mktemp -d)} && ln -s "$file" "$links/$#.deb" && file=$links/$#.deb || exit ;; esac
+    case $file in
+      *:*) links=${links:-$(mktemp -d)} && ln -s "$file" "$links/$#.deb" && file=$links/$#.deb || exit ;;
+    esac
     set -- "$@" "$file"
   done
   apt_run "$@"
@@ -65,7 +71,8 @@ apt_install_files() (
   format='${Package} ${Version}'
   for file in "$package_dir"/*.deb; do
     new=$(dpkg-deb --showformat "$format" --show "$file") || exit
-    [ "$(dpkg-query --showformat "$format" --show "${new% *}" 2>/dev/null)" != "$new" ] || DEBIAN_FRONTEND=noninteractive dpkg --unpack "$file" || exit
+    [ "$(dpkg-query --showformat "$format" --show "${new% *}" 2>/dev/null)" != "$new" ] ||
+      DEBIAN_FRONTEND=noninteractive dpkg --unpack "$file" || exit
   done
   apt_files
 )
@@ -86,17 +93,22 @@ dnf_run() { package_wait && with_proxy dnf -y --setopt='*.skip_if_unavailable=0'
 dnf_unlocked() { echo "--setopt=disable_excludes=main${dnf_repository:+,$dnf_repository}" --disableplugin=versionlock; }
 
 # 102 means that a reboot is needed.
-zypper_run() { package_wait && { with_proxy env ZYPP_LOCK_TIMEOUT="${lock_seconds:-300}" zypper -n "$@" || [ $? = 102 ]; }; }
+zypper_run() {
+  package_wait && { with_proxy env ZYPP_LOCK_TIMEOUT="${lock_seconds:-300}" zypper -n "$@" || [ $? = 102 ]; }
+}
 
 # apt only warns about a repository that it cannot reach, and older versions have no option to change that.
 repository_refresh() (
   manager=$(package_manager) && package_wait || exit
   case $manager in
-    apt) { apt_run -o APT::Update::Error-Mode=any update 2>&1 || echo 'E: apt-get update failed.'; } |
-      awk '{ print } /^E: |^W: (Failed to fetch|Some index files)/ { failed = 1 } END { exit failed }' ;;
+    apt)
+      { apt_run -o APT::Update::Error-Mode=any update 2>&1 || echo 'E: apt-get update failed.'; } |
+        awk '{ print } /^E: |^W: (Failed to fetch|Some index files)/ { failed = 1 } END { exit failed }'
+      ;;
     dnf) dnf_run --refresh makecache ;;
     zypper) zypper_run refresh ;;
-  esac || die "The package index could not be refreshed, so nothing was installed. Check this host's repositories and proxy."
+  esac ||
+    die "The package index could not be refreshed, so nothing was installed. Check this host's repositories and proxy."
 )
 
 # MANAGER PACKAGE… Prints the names of all packages that their installation would change. dnf and zypper list them in
@@ -105,7 +117,9 @@ repository_changes() (
   manager=$1
   shift
   case $manager in
-    apt) apt_run --simulate --allow-change-held-packages install "$@" | awk '$1 == "Inst" { sub(/:.*/, "", $2); print $2 }' ;;
+    apt)
+      apt_run --simulate --allow-change-held-packages install "$@" | awk '$1 == "Inst" { sub(/:.*/, "", $2); print $2 }'
+      ;;
     dnf) with_proxy dnf --assumeno install "$@" | sed -n 's/^ //p' ;;
     zypper) zypper_run install --dry-run "$@" | sed -n 's/^ //p' ;;
   esac 2>/dev/null | tr -s ' ' '\n' | sed -n '/^[A-Za-z0-9][-+._A-Za-z0-9]*$/p' | sort -u
@@ -115,7 +129,10 @@ repository_changes() (
 repository_get() (
   only=$1 wanted=$2
   shift 2
-  case $installed_by in deb | rpm) ;; *) die "$program was not installed from a deb or rpm file, so no repository can upgrade it." ;; esac
+  case $installed_by in
+    deb | rpm) ;;
+    *) die "$program was not installed from a deb or rpm file, so no repository can upgrade it." ;;
+  esac
   [ $# -gt 0 ] || die "No package is named. Give the setting packages."
   manager=$(package_manager) || exit
   for name; do
@@ -142,5 +159,6 @@ package_family() {
     dpkg-query --show --showformat '${Package} ${source:Package} ${Version}\n'
   else
     rpm -qa --qf '%{NAME} %{SOURCERPM} %{VERSION}\n'
-  fi | awk -v names=" $* " 'NF == 3 { from[$1 " " $3] = $2; if (index(names, " " $1 " ")) held[$2] } END { for (p in from) if (from[p] in held) print p }'
+  fi |
+    awk -v names=" $* " 'NF == 3 { from[$1 " " $3] = $2; if (index(names, " " $1 " ")) held[$2] } END { for (p in from) if (from[p] in held) print p }'
 }

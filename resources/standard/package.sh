@@ -34,13 +34,15 @@ program_origin() {
 
 # KIND
 package_is_known() (
-  [ -n "$1" ] || die "It is not known how the program was installed. Start its service, or give the settings program and installed-by."
+  [ -n "$1" ] ||
+    die "It is not known how the program was installed. Start its service, or give the settings program and installed-by."
 )
 
 # KIND PROGRAM. Fails with the reason if such an installation cannot be upgraded.
 package_supports() (
   package_is_known "$1" || exit
-  [ "$1" != container ] || die "${2##*/} runs in a container. To upgrade it, change its image with the tool that deployed it."
+  [ "$1" != container ] ||
+    die "${2##*/} runs in a container. To upgrade it, change its image with the tool that deployed it."
   case " ${package_kinds:-$1} " in
     *" $1 "*) ;;
     *) die "$2 is a $1 installation, but this system definition installs only: $package_kinds." ;;
@@ -66,7 +68,11 @@ package_accept() (
 # A package's name may change with its version, so it is enough that it contains the program.
 package_has_program() (
   for file in "$package_dir"/*."$installed_by"; do
-    if [ "$installed_by" = deb ]; then name=$(dpkg-deb --field "$file" Package); else name=$(rpm -qp --qf '%{NAME}' "$file"); fi || exit
+    if [ "$installed_by" = deb ]; then
+      name=$(dpkg-deb --field "$file" Package)
+    else
+      name=$(rpm -qp --qf '%{NAME}' "$file")
+    fi || exit
     case " $packages " in *" $name "*) exit 0 ;; esac
   done
   for file in "$package_dir"/*."$installed_by"; do
@@ -89,7 +95,11 @@ package_check() (
 )
 
 package_install() (
-  if [ -z "${package-}${package_dir-}" ] && [ -n "${planned_updates+set}" ]; then updates_install; else package_install_files; fi
+  if [ -z "${package-}${package_dir-}" ] && [ -n "${planned_updates+set}" ]; then
+    updates_install
+  else
+    package_install_files
+  fi
 )
 
 # To disable every exclude, dnf 4 wants "all" and dnf 5 a star.
@@ -98,9 +108,14 @@ package_install_files() (
   trial_forget
   case $installed_by in
     deb) apt_keep_holds apt_install_files ;;
-    rpm) if have dnf; then
-      dnf_run --disablerepo='*' --setopt='disable_excludes=all,*' --disableplugin=versionlock install "$package_dir"/*.rpm
-    else zypper_run --no-remote --no-cd --no-refresh install --oldpackage --allow-unsigned-rpm "$package_dir"/*.rpm; fi ;;
+    rpm)
+      if have dnf; then
+        dnf_run --disablerepo='*' --setopt='disable_excludes=all,*' --disableplugin=versionlock install \
+          "$package_dir"/*.rpm
+      else
+        zypper_run --no-remote --no-cd --no-refresh install --oldpackage --allow-unsigned-rpm "$package_dir"/*.rpm
+      fi
+      ;;
     pip) pip_files ;;
     *) tarball_install ;;
   esac

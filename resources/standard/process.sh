@@ -9,10 +9,11 @@ process_variable() { process_environment "$1" | value_of "$2"; }
 
 process_cgroup() {
   while IFS=: read -r _ q_controller q_group; do
-    case $q_controller:$q_group in :/?* | name=systemd:/?*)
-      printf '%s\n' "$q_group"
-      break
-      ;;
+    case $q_controller:$q_group in
+      :/?* | name=systemd:/?*)
+        printf '%s\n' "$q_group"
+        break
+        ;;
     esac
   done <"/proc/$1/cgroup" || true
 }
@@ -70,7 +71,8 @@ process_container() {
 # PID PATH. Prints where the host finds a file that the process knows by this path.
 process_path() {
   case $2 in '') return ;; [!/]*) set -- "$1" "$(readlink "/proc/$1/cwd" | sed 's|/$||')/$2" ;; esac
-  [ -z "$(process_container "$1")" ] || [ "$(stat -Lc %d:%i "$2" 2>&1)" = "$(stat -Lc %d:%i "/proc/$1/root$2" 2>&1)" ] ||
+  [ -z "$(process_container "$1")" ] ||
+    [ "$(stat -Lc %d:%i "$2" 2>&1)" = "$(stat -Lc %d:%i "/proc/$1/root$2" 2>&1)" ] ||
     printf %s "/proc/$1/root"
   printf '%s\n' "$2"
 }
@@ -78,10 +80,12 @@ process_path() {
 # The system service whose control group contains it, which may be cron or a supervisor.
 process_service() {
   q_group=$(process_cgroup "$1")/
-  case $q_group in */user.slice/*) ;; *.service/*)
-    q_group=${q_group%%.service/*}
-    printf '%s\n' "${q_group##*/}"
-    ;;
+  case $q_group in
+    */user.slice/*) ;;
+    *.service/*)
+      q_group=${q_group%%.service/*}
+      printf '%s\n' "${q_group##*/}"
+      ;;
   esac
 }
 
@@ -90,7 +94,10 @@ process_unit() (
   name=$(process_service "$1")
   [ -n "$name" ] || exit 0
   if main=$(service_pid "$name") && [ "$main" != "$1" ]; then
-    case $(process_executable "$main") in */sh | */[bd]ash | */su | */sudo | */runuser | "$(process_executable "$1")") ;; *) exit 0 ;; esac
+    case $(process_executable "$main") in
+      */sh | */[bd]ash | */su | */sudo | */runuser | "$(process_executable "$1")") ;;
+      *) exit 0 ;;
+    esac
   fi
   printf '%s\n' "$name"
 )
@@ -124,7 +131,8 @@ process_list() (
     grep -lsF -e "$name" /proc/[0-9]*/cmdline /proc/[0-9]*/comm | cut -d / -f 3 | sort -u | while read -r pid; do
       { read -r title <"/proc/$pid/comm" && [ -e "/proc/$pid/exe" ]; } || continue
       [ "$title" = "$name" ] || [ "$(process_command "$pid" | sed 's|.*/||; q')" = "$name" ] || continue
-      [ -z "$only" ] || [ "$(process_service "$pid").service" = "$only" ] || [ -n "$(process_container "$pid")" ] || continue
+      [ -z "$only" ] || [ "$(process_service "$pid").service" = "$only" ] ||
+        [ -n "$(process_container "$pid")" ] || continue
       rank=$(process_rank "$pid") || continue
       echo "$rank $(sed 's/.*) //' "/proc/$pid/stat" | cut -d ' ' -f 20) $pid"
     done
@@ -143,7 +151,8 @@ process_examine() (
   name=$(process_service "$1" 2>/dev/null)
   [ -z "$name" ] || [ "$(service_property ActiveState "$name")" != deactivating ] || exit
   # With hidepid, only root can see whether it still runs.
-  { grep -qs . "/proc/$1/cmdline" || [ ! -r /proc/1/cmdline ]; } && [ "$(process_executable "$1")" = "$q_binary" ] && printf '%s\n' "$facts"
+  { grep -qs . "/proc/$1/cmdline" || [ ! -r /proc/1/cmdline ]; } && [ "$(process_executable "$1")" = "$q_binary" ] &&
+    printf '%s\n' "$facts"
 )
 
 # Prints NAME=VALUE lines for discovery.

@@ -17,12 +17,17 @@ staged_names() (
 # Prints a file of the installed version that the operator, an earlier upgrade or the package manager left here;
 # the newest first.
 package_on_host() (
-  find "$QUORATE_DIR/secured" "$QUORATE_DIR/packages" /var/cache/apt/archives /var/cache/dnf /var/cache/libdnf5 /var/cache/zypp/packages \
-    -type f -name "${1}[-_]*.$installed_by" ! -path '*/partial/*' ! -path '*.new/*' -printf '%T@ %p\n' 2>/dev/null | sort -rn | while read -r _ file; do
+  find "$QUORATE_DIR/secured" "$QUORATE_DIR/packages" /var/cache/apt/archives /var/cache/dnf /var/cache/libdnf5 \
+    /var/cache/zypp/packages -type f -name "${1}[-_]*.$installed_by" ! -path '*/partial/*' ! -path '*.new/*' \
+    -printf '%T@ %p\n' 2>/dev/null |
+    sort -rn | while read -r _ file; do
     if [ "$installed_by" = deb ]; then
       format='${Package} ${Version} ${Architecture}'
-      [ "$(dpkg-deb --showformat "$format" --show "$file")" = "$(dpkg-query --showformat "$format" --show "$1")" ] && dpkg-deb --fsys-tarfile "$file" >/dev/null
-    else [ "$(rpm -qp "$file")" = "$(rpm -q "$1")" ] && rpm -K --nosignature --quiet "$file"; fi 2>/dev/null || continue
+      [ "$(dpkg-deb --showformat "$format" --show "$file")" = "$(dpkg-query --showformat "$format" --show "$1")" ] &&
+        dpkg-deb --fsys-tarfile "$file" >/dev/null
+    else
+      [ "$(rpm -qp "$file")" = "$(rpm -q "$1")" ] && rpm -K --nosignature --quiet "$file"
+    fi 2>/dev/null || continue
     printf '%s\n' "$file"
     break
   done | grep .
@@ -35,11 +40,13 @@ deb_obtain() (
     exit
   fi
   if with_proxy timeout "$download_seconds" apt-get -o Acquire::Retries=0 -o Acquire::http::Timeout="$connect_seconds" \
-    download "$1=$(dpkg-query --showformat '${Version}' --show "$1")" >/dev/null 2>&1 && [ -n "$(find . -type f -name "$1_*.deb")" ]; then
+    download "$1=$(dpkg-query --showformat '${Version}' --show "$1")" >/dev/null 2>&1 &&
+    [ -n "$(find . -type f -name "$1_*.deb")" ]; then
     echo "Downloaded $1 from the repository."
   else
     rm -f "$1"_*
-    deb_repack "$1" || die "$1 could not be repacked. Copy its package file to $QUORATE_DIR/secured and retry, or skip this step."
+    deb_repack "$1" ||
+      die "$1 could not be repacked. Copy its package file to $QUORATE_DIR/secured and retry, or skip this step."
     echo "Repacked $1 from its installed files."
   fi
 )
@@ -50,12 +57,17 @@ deb_repack() (
   tree=$(mktemp -d "$PWD/../tree.XXXXXX") && chmod 755 "$tree" && mkdir -m 755 "$tree/DEBIAN" || exit
   trap 'rm -rf "$tree" "$tree".*' EXIT
   export LC_ALL=C
-  dpkg-query --status "$1" | awk '/^[^ ]/ { skip = /^(Status|Conffiles|Config-Version|Triggers-[A-Za-z]*):/ } !skip' >"$tree/DEBIAN/control"
+  dpkg-query --status "$1" |
+    awk '/^[^ ]/ { skip = /^(Status|Conffiles|Config-Version|Triggers-[A-Za-z]*):/ } !skip' >"$tree/DEBIAN/control"
   for part in $(dpkg-query --control-list "$1"); do
     [ "$part" = md5sums ] || cp -p "$(dpkg-query --control-path "$1" "$part")" "$tree/DEBIAN/$part" || exit
   done
   dpkg-query --showformat '${Conffiles}\n' --show "$1" | while read -r file sum flag; do
-    if [ -z "$flag" ] && [ -f "$file" ] && [ ! -L "$file" ] && [ "$(md5sum <"$file")" = "$sum  -" ]; then echo "$file" >&3; else echo "$file"; fi
+    if [ -z "$flag" ] && [ -f "$file" ] && [ ! -L "$file" ] && [ "$(md5sum <"$file")" = "$sum  -" ]; then
+      echo "$file" >&3
+    else
+      echo "$file"
+    fi
   done >"$tree.edited" 3>"$tree/DEBIAN/conffiles"
   dpkg-query --listfiles "$1" >"$tree.all" || exit
   # Folders with contents come as parents, because /lib and /bin may be links by now.
@@ -63,7 +75,8 @@ deb_repack() (
     grep -vxFf "$tree.edited" | while read -r path; do
     if [ -e "$path" ] || [ -L "$path" ]; then printf '%s\n' "${path#/}"; fi
   done >"$tree.list"
-  tar -C / --no-recursion --verbatim-files-from -cf "$tree.tar" -T "$tree.list" && tar -C "$tree" -xpf "$tree.tar" && rm "$tree.tar" || exit
+  tar -C / --no-recursion --verbatim-files-from -cf "$tree.tar" -T "$tree.list" && tar -C "$tree" -xpf "$tree.tar" &&
+    rm "$tree.tar" || exit
   awk '/^(locally )?diverted / { print last, $NF } { last = $0 }' "$tree.all" | while read -r path real; do
     [ ! -e "$real" ] || { mkdir -p "$tree${path%/*}" && cp -aT --remove-destination "$real" "$tree$path"; } || exit
   done && dpkg-deb -Znone --build "$tree" . >/dev/null
@@ -90,7 +103,8 @@ deb_force_back() (
 # NAME… Prints their configuration files, and the folders in /etc that no other package uses.
 deb_configuration() {
   dpkg-query --listfiles "$@" | grep '^/etc/' | sort -u | tr '\n' '\0' | xargs -0r dpkg-query --search |
-    awk -F ': ' -v names=" $* " '{ for (n = split($1, owner, ", "); n; n--) if (!index(names, " " owner[n] " ")) next; print $2 }'
+    awk -F ': ' -v names=" $* " \
+      '{ for (n = split($1, owner, ", "); n; n--) if (!index(names, " " owner[n] " ")) next; print $2 }'
 }
 
 # Reads only the index that the host already has.
@@ -99,7 +113,9 @@ rpm_obtainable() (
   package_on_host "$1" >/dev/null || have rpmrebuild ||
     if have dnf; then
       dnf -qC repoquery --available "$wanted" | grep -q .
-    else zypper -nq --no-refresh search -sxi -t package "$1" | grep '^i' | grep -vq '(System Packages)'; fi 2>/dev/null ||
+    else
+      zypper -nq --no-refresh search -sxi -t package "$1" | grep '^i' | grep -vq '(System Packages)'
+    fi 2>/dev/null ||
     die "$wanted.rpm is neither on this host nor in its repositories. Copy it to $QUORATE_DIR/secured."
 )
 
@@ -111,10 +127,14 @@ rpm_obtain() (
     if have dnf; then
       with_proxy timeout "$download_seconds" dnf -y --setopt='disable_excludes=all,*' --setopt=destdir="$fetched" \
         reinstall --downloadonly "$wanted"
-    else with_proxy timeout "$download_seconds" zypper -n --pkg-cache-dir "$fetched" download "$(rpm -q --qf '%{NAME}=%{EVR}' "$1")"; fi ||
+    else
+      with_proxy timeout "$download_seconds" zypper -n --pkg-cache-dir "$fetched" download \
+        "$(rpm -q --qf '%{NAME}=%{EVR}' "$1")"
+    fi ||
       { ! have rpmrebuild || rpmrebuild --batch --directory="$fetched" "$1"; }
   fi
-  file=$(package_on_host "$1") || die "$wanted.rpm could not be obtained. Copy it to $QUORATE_DIR/secured and retry, or skip this step."
+  file=$(package_on_host "$1") ||
+    die "$wanted.rpm could not be obtained. Copy it to $QUORATE_DIR/secured and retry, or skip this step."
   cp "$file" . && echo "Copied ${file##*/}."
 )
 

@@ -18,12 +18,14 @@ secured_folder() {
 # Keeps the discovered settings beside the folders of the versions.
 secured_keep_findings() (
   file=$(secured_folder "findings.${service_units%% *}")
-  mkdir -p "${file%/*}" && umask 077 && printf %s "${discovered-}" >"$file.new" && sync "$file.new" && mv "$file.new" "$file"
+  mkdir -p "${file%/*}" && umask 077 && printf %s "${discovered-}" >"$file.new" && sync "$file.new" &&
+    mv "$file.new" "$file"
 )
 
 # Prints those of the latest upgrade. $unit limits the search.
 secured_findings() (
-  file=$(find "$QUORATE_DIR/secured/${unit%.service}" -maxdepth 2 -name "findings.${service_units%% *}" -printf '%T@ %p\n' 2>/dev/null |
+  file=$(find "$QUORATE_DIR/secured/${unit%.service}" -maxdepth 2 -name "findings.${service_units%% *}" \
+    -printf '%T@ %p\n' 2>/dev/null |
     sort -rn | sed 's/^[^ ]* //; q')
   [ -z "$file" ] || cat "$file"
 )
@@ -51,7 +53,10 @@ secured_names() (
 secured_state() {
   [ $# -gt 0 ] || return 0
   case $installed_by in
-    deb) dpkg-query --show --showformat '${Package} ${Version} ${db:Status-Status}\n' -- "$@" | grep -v 'not-installed$\|config-files$' ;;
+    deb)
+      dpkg-query --show --showformat '${Package} ${Version} ${db:Status-Status}\n' -- "$@" |
+        grep -v 'not-installed$\|config-files$'
+      ;;
     rpm) rpm -q --qf '%{NAME} %{VERSION}-%{RELEASE} installed\n' -- "$@" | grep -v 'not installed$' ;;
     pip) pip_installed versions "$@" ;;
     *) sha256sum -- "$@" ;;
@@ -64,16 +69,22 @@ secured_is_needed() { [ -s "$1/state" ] && [ "$(secured_state $(cat "$1/names"))
 # NAME… Fails with the reason if the running version cannot be secured. Changes nothing.
 secured_possible() (
   reserve=200000000 # bytes that stay free for the upgrade
-  case $installed_by in deb | rpm | pip | tarball) ;; *) die "Quorate cannot copy a program that was installed in this way." ;; esac
+  case $installed_by in
+    deb | rpm | pip | tarball) ;;
+    *) die "Quorate cannot copy a program that was installed in this way." ;;
+  esac
   have tar || [ "$installed_by" = rpm ] || die "tar is not installed."
   # shellcheck disable=SC3013 # every shell has -ef
   if pid=$(service_pid) && [ -r "/proc/$pid/exe" ] && ! [ "/proc/$pid/exe" -ef "$program" ] &&
-    [ "$(process_executable "$pid")" = "$(readlink -f "$program")" ] && [ "$(sha256sum <"/proc/$pid/exe")" != "$(sha256sum <"$program")" ]; then
+    [ "$(process_executable "$pid")" = "$(readlink -f "$program")" ] &&
+    [ "$(sha256sum <"/proc/$pid/exe")" != "$(sha256sum <"$program")" ]; then
     die "$program has already been replaced."
   fi
   if [ -n "$packages" ] && [ -n "$target_version" ]; then
     wanted=${new_revision:-$target_version}
-    case $(secured_state "${packages%% *}") in *[\ :]"${wanted#*:}"[-\ ]*) die "The package of $wanted is already installed." ;; esac
+    case $(secured_state "${packages%% *}") in
+      *[\ :]"${wanted#*:}"[-\ ]*) die "The package of $wanted is already installed." ;;
+    esac
   fi
   [ $# -gt 0 ] || [ -z "$packages" ] || fail_unknown "The package manager does not list $packages."
   [ $# -gt 0 ] || return 0
@@ -90,16 +101,21 @@ secured_possible() (
 # The preflight check of an upgrade.
 secured_forecast() (
   for kept in "$(secured_folder '')"*; do
-    if [ "$(cat "$kept/target" 2>/dev/null)" = "${new_revision:-${target_version:-none}}" ] && secured_is_needed "$kept"; then exit 0; fi
+    if [ "$(cat "$kept/target" 2>/dev/null)" = "${new_revision:-${target_version:-none}}" ] &&
+      secured_is_needed "$kept"; then
+      exit 0
+    fi
   done
-  reason=$(secured_possible $(secured_names) 2>&1) || die "The installed version cannot be secured, so this node cannot be rolled back. $reason"
+  reason=$(secured_possible $(secured_names) 2>&1) ||
+    die "The installed version cannot be secured, so this node cannot be rolled back. $reason"
 )
 
 # NAME… Prints the files, folders and patterns that configure the service.
 configuration_places() (
   {
     name=$(service_property Id)
-    printf '%s\n' "/etc/systemd/system/$name" "/etc/systemd/system/$name.d" "/etc/${program##*/}" "/etc/${name%.service}"
+    printf '%s\n' "/etc/systemd/system/$name" "/etc/systemd/system/$name.d" "/etc/${program##*/}" \
+      "/etc/${name%.service}"
     service_property DropInPaths | tr ' ' '\n'
     service_property EnvironmentFiles | sed 's/ (ignore_errors=[a-z]*)//'
     if pid=$(service_pid); then
@@ -166,7 +182,8 @@ configuration_files() (
 $matches
 PLACES
   [ $# -gt 0 ] || exit 0
-  find "$@" -xdev -type f -size "-$size_max" ! -path '*[[:cntrl:]]*' \( -empty -print -o -exec grep -Il '' {} + \) | sort -u |
+  find "$@" -xdev -type f -size "-$size_max" ! -path '*[[:cntrl:]]*' \( -empty -print -o -exec grep -Il '' {} + \) |
+    sort -u |
     xargs -rd '\n' grep -L '^-----BEGIN ' || true
 )
 
@@ -195,10 +212,14 @@ package_secure() (
         if [ "$installed_by" = deb ]; then deb_obtain "$name"; else rpm_obtain "$name"; fi || exit
       done
       ;;
-    pip) [ -n "$names" ] && pip_python >../python && pip_installed files $names | pip_owner tar -C / -cf - --no-recursion -T - >environment.tar ;;
+    pip)
+      [ -n "$names" ] && pip_python >../python &&
+        pip_installed files $names | pip_owner tar -C / -cf - --no-recursion -T - >environment.tar
+      ;;
     *) ln -s $names . && tar -h --hard-dereference -cf ../programs.tar -- * && rm -- * && mv ../programs.tar . ;;
   esac || die "$program could not be copied. To upgrade without a way back, skip this step."
-  cd .. && echo "$names" >names && secured_state $(cat names) >state && echo "${new_revision:-$target_version}" >target || exit
+  cd .. && echo "$names" >names && secured_state $(cat names) >state &&
+    echo "${new_revision:-$target_version}" >target || exit
   staged_names | grep -vxFf names >added || true
   {
     configuration_places $(cat names)
@@ -209,7 +230,8 @@ package_secure() (
     printf '%s\n' "$included" >>places
   done
   sort -u -o places places
-  configuration_files <places | cut -c 2- | tr '\n' '\0' | (cd / && xargs -0r cp -a --parents -t "$new/configuration") || exit
+  configuration_files <places | cut -c 2- | tr '\n' '\0' |
+    (cd / && xargs -0r cp -a --parents -t "$new/configuration") || exit
   find . \( -type f -o -type d \) -exec sync {} + && rm -rf "$kept" && mv "$new" "$kept" && sync "${kept%/*}" || exit
   echo "Secured $source_version with its configuration in $kept."
 )
@@ -285,14 +307,18 @@ configuration_restore() (
   configuration_changes "$1" | while read -r file; do
     copy=$1/configuration$file name=./${file##*/}
     # A user who owns a folder on the way must not redirect root with a link.
-    { mkdir -p "${file%/*}" && cd -P "${file%/*}" && [ "$PWD" = "${file%/*}" ]; } || die "$file cannot be restored, because its folder has moved."
+    { mkdir -p "${file%/*}" && cd -P "${file%/*}" && [ "$PWD" = "${file%/*}" ]; } ||
+      die "$file cannot be restored, because its folder has moved."
     if [ -e "$name" ]; then
       (umask 077 && mkdir -p "$aside$PWD") && cp -a "$name" "$aside$file" && sync "$aside$file" || exit
       echo "$file has changed since the upgrade began. The changed file is now $aside$file."
     fi
     if [ -f "$copy" ]; then
-      cp -aT --remove-destination "$copy" "$name.quorate-new" && sync "$name.quorate-new" && mv -fT "$name.quorate-new" "$name"
-    else rm "$name"; fi || exit
+      cp -aT --remove-destination "$copy" "$name.quorate-new" && sync "$name.quorate-new" &&
+        mv -fT "$name.quorate-new" "$name"
+    else
+      rm "$name"
+    fi || exit
   done
 )
 
@@ -300,7 +326,8 @@ configuration_restore() (
 secured_present() (
   kept=$(secured_folder "$target_version")
   package_is_known "$installed_by" || exit
-  [ -n "$(ls "$kept/files" 2>/dev/null)" ] || die "$target_version was not secured on this node: there is nothing in $kept/files. Copy the former package there."
+  [ -n "$(ls "$kept/files" 2>/dev/null)" ] ||
+    die "$target_version was not secured on this node: there is nothing in $kept/files. Copy the former package there."
   [ "$installed_by" != deb ] || for file in "$kept"/files/*.deb; do
     dpkg-deb --fsys-tarfile "$file" >/dev/null || die "$file is damaged. Replace it with the original package."
     observe dpkg-deb --field "$file" Package >/dev/null || exit
@@ -343,7 +370,8 @@ package_roll_back() (
   # The hold ends with this process at the latest.
   hold=/run/systemd/system/$(service_property Id).d/quorate-rollback.conf
   trap 'rm -f "$hold"; systemctl daemon-reload' EXIT
-  mkdir -p "${hold%/*}" && printf '[Unit]\nConditionPathExists=!/proc/%s\n' $$ >"$hold" && systemctl daemon-reload || exit
+  mkdir -p "${hold%/*}" && printf '[Unit]\nConditionPathExists=!/proc/%s\n' $$ >"$hold" &&
+    systemctl daemon-reload || exit
   # An installation that still waits for the service ends with it.
   systemctl stop -- "$unit" || true
   systemctl reset-failed -- "$unit" 2>/dev/null || true

@@ -15,7 +15,8 @@ service_pid() { service_property MainPID "$@" | grep -x '[1-9][0-9]*'; }
 reboot_needed() {
   [ ! -e /run/reboot-required ] && [ ! -e /run/reboot-needed ] || return 0
   [ "$(package_manager 2>/dev/null)" = dnf ] &&
-    timeout 1 rpm -q --qf '%{INSTALLTIME}\n' kernel kernel-core kernel-uek glibc systemd dbus linux-firmware microcode_ctl |
+    timeout 1 rpm -q --qf '%{INSTALLTIME}\n' kernel kernel-core kernel-uek glibc systemd dbus \
+      linux-firmware microcode_ctl |
     awk '$1 == "btime" { boot = $2 } /^[0-9]+$/ && $1 > boot { found = 1 } END { exit !found }' /proc/stat -
 }
 
@@ -37,22 +38,26 @@ service_is_suspended() (
 # etcd allocates its log in files of 64 MB.
 full_file_system() (
   free_kib_min=65536
-  df -Pkl -x tmpfs -x devtmpfs -x squashfs -x erofs -x iso9660 -x udf -x vfat 2>/dev/null | while read -r _ _ _ free used path; do
-    case $used:$path in *:/boot* | *:/snap/* | *:/sys/*) ;; 99%:* | 100%:*)
-      if [ "$free" -lt "$free_kib_min" ] && [ -w "$path" ]; then
-        printf 'Full=%s\n' "$path"
-        break
-      fi
-      ;;
-    esac
-  done
+  df -Pkl -x tmpfs -x devtmpfs -x squashfs -x erofs -x iso9660 -x udf -x vfat 2>/dev/null |
+    while read -r _ _ _ free used path; do
+      case $used:$path in
+        *:/boot* | *:/snap/* | *:/sys/*) ;;
+        99%:* | 100%:*)
+          if [ "$free" -lt "$free_kib_min" ] && [ -w "$path" ]; then
+            printf 'Full=%s\n' "$path"
+            break
+          fi
+          ;;
+      esac
+    done
 )
 
 service_state() {
   if reboot_needed; then echo RebootNeeded=yes; fi
   full_file_system
   [ -n "${1:-$unit}" ] || return 0
-  q_state=$(TZ=UTC systemctl show -p LoadState,ActiveState,SubState,InvocationID,Result,NRestarts,ActiveEnterTimestamp,ControlGroup,FreezerState \
+  q_state=$(TZ=UTC systemctl show \
+    -p LoadState,ActiveState,SubState,InvocationID,Result,NRestarts,ActiveEnterTimestamp,ControlGroup,FreezerState \
     -- "${1:-$unit}") || return
   echo "$q_state"
   if service_is_suspended "$q_state"; then echo Suspended=yes; fi
@@ -102,7 +107,9 @@ service_failure() (
   echo "The service ${name%.service} is $state."
   service_error "$name"
   case $state in
-    failed*) service_property Job "$name" | grep '^[1-9]' >/dev/null || ! systemctl -q is-failed -- "$name" || give_up ;;
+    failed*)
+      service_property Job "$name" | grep '^[1-9]' >/dev/null || ! systemctl -q is-failed -- "$name" || give_up
+      ;;
     *auto-restart*) [ "0$(service_property NRestarts "$name")" -lt "$restarts_max" ] || give_up ;;
   esac
   exit 1
@@ -122,9 +129,15 @@ service_startable() (
     *) die "The unit file of $name is invalid: $(service_property LoadError "$name" | cut -d '"' -f 2)" ;;
   esac
   for other in $(service_property Requires "$name"); do
-    case $other in *.service) [ "$(service_property LoadState "$other")" = loaded ] || die "$name requires $other, which is masked or missing." ;; esac
+    case $other in
+      *.service)
+        [ "$(service_property LoadState "$other")" = loaded ] ||
+          die "$name requires $other, which is masked or missing."
+        ;;
+    esac
   done
-  if [ "$(service_property NeedDaemonReload "$name")" = yes ] && ! said=$(cd / && systemd-analyze verify --man=no -- "$name" 2>&1); then
+  if [ "$(service_property NeedDaemonReload "$name")" = yes ] &&
+    ! said=$(cd / && systemd-analyze verify --man=no -- "$name" 2>&1); then
     ! echo "$said" | grep -F "$name" || exit 1
   fi
   user=$(service_property User "$name")
@@ -136,7 +149,8 @@ service_startable() (
     sed -n 's|^Exec[A-Za-z]*={ path=\(/[^;]*\) ; .*ignore_errors=no.*|-x \1|p; s|^EnvironmentFiles*=\([^*?]*\) (ignore_errors=no)|-e \1|p; s|^WorkingDirectory=/|-d /|p' |
     while read -r kind path; do
       case $path in /run/*) continue ;; "${program-}") ! is_occasion install || continue ;; esac
-      test "$kind" "$path" || [ "$(id -u)" != 0 ] || die "$name needs $path, which $([ -e "$path" ] && echo cannot be run || echo does not exist)."
+      test "$kind" "$path" || [ "$(id -u)" != 0 ] ||
+        die "$name needs $path, which $([ -e "$path" ] && echo cannot be run || echo does not exist)."
     done
 )
 
@@ -195,7 +209,8 @@ service_restart_after() (
   # No poll can tell two revisions apart.
   tries_left=20
   until [ -z "${new_revision-}" ] || service_runs_program; do
-    [ $((tries_left -= 1)) -gt 0 ] || service_failure || die "The package is installed, but $unit does not run its $program."
+    [ $((tries_left -= 1)) -gt 0 ] || service_failure ||
+      die "The package is installed, but $unit does not run its $program."
     sleep 1
   done
 )

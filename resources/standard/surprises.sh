@@ -39,8 +39,10 @@ check_permanent_firewall() (
     running=$(firewalld_rules)
     saved=$(firewalld_rules --permanent)
   elif systemctl -q is-enabled nftables.service 2>/dev/null; then
-    file=$(service_property ExecStart nftables.service | sed -n 's/.*argv.* -f \([^ ]*\) .*/\1/p; s/.*include "\([^"]*\)".*/\1/p')
-    unshare --net true 2>/dev/null || not_verified "This host does not allow a private network, in which $file could be loaded."
+    file=$(service_property ExecStart nftables.service |
+      sed -n 's/.*argv.* -f \([^ ]*\) .*/\1/p; s/.*include "\([^"]*\)".*/\1/p')
+    unshare --net true 2>/dev/null ||
+      not_verified "This host does not allow a private network, in which $file could be loaded."
     # nft prints rules in its own words, so the file is loaded where it has no effect.
     saved=$(observe_list unshare --net sh -ec 'nft -f "$1"; nft list ruleset' sh "$file")
     tables=$(printf '%s\n' "$saved" | sed -n 's/^table \(.*\) {$/\1/p')
@@ -48,7 +50,8 @@ check_permanent_firewall() (
       observe_list nft list ruleset "$family" | sed -n "/^table $family $name {/,/^}/p"
     done | nftables_input_rules)
     saved=$(printf '%s\n' "$saved" | nftables_input_rules)
-  elif file=$(grep -ls '^\*filter' /etc/iptables/rules.v4 /etc/sysconfig/iptables | grep -m 1 .) && have iptables-save; then
+  elif file=$(grep -ls '^\*filter' /etc/iptables/rules.v4 /etc/sysconfig/iptables | grep -m 1 .) &&
+    have iptables-save; then
     running=$(observe_list iptables-save -t filter | grep '^-A INPUT .*-j ACCEPT' || true)
     saved=$(sed 's/^\[[0-9:]*\] //' "$file")
   else
@@ -72,7 +75,8 @@ check_permanent_selinux() (
 check_automatic_updates() (
   has_systemd || not_applicable
   timers='dnf-automatic-install.timer'
-  ! grep -qsiE '^apply_updates *= *(yes|true|1)' /etc/dnf/automatic.conf || timers="$timers dnf-automatic.timer dnf5-automatic.timer"
+  ! grep -qsiE '^apply_updates *= *(yes|true|1)' /etc/dnf/automatic.conf ||
+    timers="$timers dnf-automatic.timer dnf5-automatic.timer"
   if have unattended-upgrade; then
     case $(observe apt-config dump | sed -n 's/^APT::Periodic::Unattended-Upgrade "\(.*\)";/\1/p') in
       '' | 0) ;;
@@ -81,7 +85,8 @@ check_automatic_updates() (
   fi
   for timer in $timers; do
     systemctl -q is-active -- "$timer" || continue
-    ! have needrestart || die "$timer installs updates by itself, and needrestart may then restart this member during the run."
+    ! have needrestart ||
+      die "$timer installs updates by itself, and needrestart may then restart this member during the run."
     die "$timer installs updates by itself, which may restart this member during the run."
   done
 )

@@ -20,14 +20,16 @@ program_architecture() { od -An -v -tx1 -w20 -N20 "$1" | cut -c 1-18,55-; }
 tarball_unpack() (
   real=$(readlink -f "$2") && user=$(path_owner "${2%/*}/" "${real%/*}/") || exit
   new=$real.quorate-new
-  failed=$({ { tar -xOf "$package" -- "$1" || echo yes >&3; } | run_as "$user" sh -ec '
+  failed=$({
+    { tar -xOf "$package" -- "$1" || echo yes >&3; } | run_as "$user" sh -ec '
     rm -f "$2"; umask 077; set -C; cat >"$2"
     chown --reference="$1" "$2" 2>/dev/null || [ "$(id -u)" != 0 ]
     chmod --reference="$1" "$2"
     chcon --reference="$1" "$2" 2>/dev/null || true
     rights=$(getcap "$1" 2>/dev/null) || true
     [ -z "$rights" ] || setcap "${rights#"$1" }" "$2"
-    sync "$2"' sh "$real" "$new" || echo yes; } 3>&1)
+    sync "$2"' sh "$real" "$new" || echo yes
+  } 3>&1)
   [ -z "$failed" ] || die "$new could not be written. Check the free space and permissions of its folder."
   [ -n "$(program_interpreter "$real")" ] || [ "$(program_architecture "$new")" = "$(program_architecture "$real")" ] ||
     die "$1 is built for another architecture than $2. Stage the archive for Linux on $(uname -m)."

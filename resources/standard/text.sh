@@ -3,7 +3,9 @@
 # shellcheck shell=sh
 
 # KEY. Prints its last value among the lines on standard input.
-value_of() { key="$1=" awk 'index($0, ENVIRON["key"]) == 1 { value = substr($0, length(ENVIRON["key"]) + 1) } END { print value }'; }
+value_of() {
+  key="$1=" awk 'index($0, ENVIRON["key"]) == 1 { value = substr($0, length(ENVIRON["key"]) + 1) } END { print value }'
+}
 
 # Numbers keep all their digits. Control characters become spaces, so a value cannot forge a line.
 # Fails on truncated input.

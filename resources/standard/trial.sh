@@ -5,7 +5,8 @@
 # BYTES. Creates a temporary folder in which programs can run, and prints its path.
 trial_folder() (
   for place in /var/tmp /tmp /opt /usr/local; do
-    (need_exec "$place" && need_space "$place" "$1") 2>/dev/null && mktemp -d "$place/quorate-trial.XXXXXX" 2>/dev/null && exit
+    (need_exec "$place" && need_space "$place" "$1") 2>/dev/null &&
+      mktemp -d "$place/quorate-trial.XXXXXX" 2>/dev/null && exit
   done
   not_verified "No temporary folder has room for the new program and allows it to run."
 )
@@ -25,9 +26,12 @@ trial_files() (
     staged:deb | staged:rpm) ls -d "$package_dir"/*."$installed_by" ;;
     staged:pip) ls -d "$package_dir"/*.whl ;;
     staged:tarball) ls -d "$package" ;;
-    :deb | :rpm) for name in $packages; do
-      find /var/cache/apt/archives /var/cache/dnf /var/cache/libdnf5 /var/cache/zypp -name partial -prune -o -name "${name}[-_]*${target_version}[-+~_]*.$installed_by" -print
-    done ;;
+    :deb | :rpm)
+      for name in $packages; do
+        find /var/cache/apt/archives /var/cache/dnf /var/cache/libdnf5 /var/cache/zypp -name partial -prune \
+          -o -name "${name}[-_]*${target_version}[-+~_]*.$installed_by" -print
+      done
+      ;;
   esac 2>/dev/null | grep .
 )
 
@@ -35,7 +39,13 @@ trial_files() (
 trial_unpack() {
   case $installed_by in
     deb) dpkg-deb --extract "$1" "$2" ;;
-    rpm) if have cpio; then rpm2cpio "$1" | (cd "$2" && cpio -idu --quiet --no-absolute-filenames); else rpm2archive - <"$1" | tar -xzC "$2"; fi ;;
+    rpm)
+      if have cpio; then
+        rpm2cpio "$1" | (cd "$2" && cpio -idu --quiet --no-absolute-filenames)
+      else
+        rpm2archive - <"$1" | tar -xzC "$2"
+      fi
+      ;;
     pip) python3 -I -m zipfile -e "$1" "$2/usr/lib/python3/site-packages" ;;
     *) tar --no-same-owner --no-same-permissions -xf "$1" -C "$2" ;;
   esac
@@ -45,7 +55,8 @@ trial_unpack() {
 # can run it there.
 trial_can_stay() (
   spare_bytes=1000000000
-  [ -n "${package-}" ] && [ -f "${package_dir-}/.staged" ] && need_exec "$package_dir" && need_space "$package_dir" $(($1 + spare_bytes)) &&
+  [ -n "${package-}" ] && [ -f "${package_dir-}/.staged" ] && need_exec "$package_dir" &&
+    need_space "$package_dir" $(($1 + spare_bytes)) &&
     ! path_chain "$package_dir" | tr '\n' '\0' | xargs -0 stat -Lc %A | grep '[-T]$' >/dev/null
 ) 2>/dev/null
 
@@ -64,7 +75,8 @@ trial_tree() {
   trial=$q_kept
   [ ! -d "$q_kept" ] || return 0
   q_bytes=$((q_unpacked_ratio * $(echo "$files" | tr '\n' '\0' | xargs -0 cat | wc -c)))
-  { trial_can_stay "$q_bytes" && q_made=$(mktemp -d "$q_kept.XXXXXX" 2>/dev/null); } || q_kept='' q_made=$(trial_folder "$q_bytes") || exit
+  { trial_can_stay "$q_bytes" && q_made=$(mktemp -d "$q_kept.XXXXXX" 2>/dev/null); } ||
+    q_kept='' q_made=$(trial_folder "$q_bytes") || exit
   trap 'rm -rf "$q_made"' EXIT
   trap 'exit 143' HUP INT TERM
   mkdir "$q_made/tree" || exit
@@ -91,16 +103,20 @@ with_next_program() (
   [ "$installed_by" != rpm ] || have cpio || have rpm2archive ||
     not_verified "cpio is not installed, so the package cannot be unpacked."
   trial_tree
-  next=$(find "$trial/tree" -type f -perm -100 \( -name "${program##*/}" -o -name "$(basename "$(readlink -f "$program")")" \) ! -path "$trial/tree/etc/*")
+  next=$(find "$trial/tree" -type f -perm -100 \( -name "${program##*/}" \
+    -o -name "$(basename "$(readlink -f "$program")")" \) ! -path "$trial/tree/etc/*")
   [ "$installed_by" != pip ] || next=$program # its script only imports the module
-  program=$(echo "$next" | grep -xF "$trial/tree$program" || echo "$next" | head -n 1 | grep .) || not_verified "The package does not contain ${program##*/}."
+  program=$(echo "$next" | grep -xF "$trial/tree$program" || echo "$next" | head -n 1 | grep .) ||
+    not_verified "The package does not contain ${program##*/}."
   for folder in "$trial"/tree/usr/lib64 "$trial"/tree/usr/lib/*-linux-* "$trial"/tree/lib/*-linux-*; do
-    [ ! -d "$folder" ] || [ -e "$folder/libc.so.6" ] || export LD_LIBRARY_PATH="$folder${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}"
+    [ ! -d "$folder" ] || [ -e "$folder/libc.so.6" ] ||
+      export LD_LIBRARY_PATH="$folder${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}"
   done
   for folder in "$trial"/tree/usr/lib*/python3*/*-packages; do
     [ ! -d "$folder" ] || export PYTHONPATH="$folder${PYTHONPATH:+:$PYTHONPATH}"
   done
-  if [ "$installed_by" != tarball ] && [ "$installed_by" != pip ] && ldd "$program" 2>&1 | grep 'not found' >/dev/null; then
+  if [ "$installed_by" != tarball ] && [ "$installed_by" != pip ] &&
+    ldd "$program" 2>&1 | grep 'not found' >/dev/null; then
     not_verified "The new ${program##*/} cannot be tried before its libraries are installed."
   fi
   ("$@")
@@ -133,7 +149,8 @@ run_with_next_modules() (
 isolated() (
   export scratch=/dev/shm
   path=$(command -v -- "$1") || die "The program $1 was not found."
-  user=$(path_owner "$path" "${program:-$path}") || not_verified "$path was not run, because other users could replace it."
+  user=$(path_owner "$path" "${program:-$path}") ||
+    not_verified "$path was not run, because other users could replace it."
   [ "$user" = 0 ] || set -- setpriv --reuid "$user" --regid "$(id -g "$user")" --init-groups --no-new-privs -- "$@"
   private='unshare --mount --net --ipc --pid --fork --kill-child --mount-proc'
   $private true 2>/dev/null || not_verified "This host does not allow a private namespace for a trial start."

@@ -25,7 +25,11 @@ LINES
 unit_files() (
   [ -n "${unit_id:-}" ] || unit_identify
   set +f
-  if [ -f "/etc/systemd/system/$unit_id" ]; then echo "/etc/systemd/system/$unit_id"; elif [ -n "$unit_file" ]; then echo "$unit_file"; fi
+  if [ -f "/etc/systemd/system/$unit_id" ]; then
+    echo "/etc/systemd/system/$unit_id"
+  elif [ -n "$unit_file" ]; then
+    echo "$unit_file"
+  fi
   set --
   for root in /etc /run /usr/local/lib /usr/lib /lib; do
     for name in $unit_names "${unit_id%@*}@.service" service; do
@@ -39,7 +43,9 @@ unit_files() (
 # Specifiers other than those for the unit's and the host's name remain.
 unit_lines() (
   if [ -n "${unit_loaded:-}" ]; then
-    systemctl show -p ExecStart,Environment,EnvironmentFiles,UnsetEnvironment,User,Group,SupplementaryGroups,WorkingDirectory -- "$unit" |
+    systemctl show \
+      -p ExecStart,Environment,EnvironmentFiles,UnsetEnvironment,User,Group,SupplementaryGroups,WorkingDirectory \
+      -- "$unit" |
       sed 's/^ExecStart=.* argv\[\]=\(.*\) ; ignore_errors.*/ExecStart=\1/; s/^\(EnvironmentFile\)s=\(.*\) (ignore_errors=yes)$/\1=-\2/
         s/^\(EnvironmentFile\)s=\(.*\) (ignore_errors=no)$/\1=\2/'
     exit
@@ -67,10 +73,12 @@ unit_values() {
   q_key=$1
   set --
   while IFS= read -r q_line; do
-    case $q_line in "$q_key=") set -- ;; "$q_key="*)
-      q_last=${q_line#*=}
-      set -- "$@" "$q_last"
-      ;;
+    case $q_line in
+      "$q_key=") set -- ;;
+      "$q_key="*)
+        q_last=${q_line#*=}
+        set -- "$@" "$q_last"
+        ;;
     esac
   done <<LINES
 ${unit_text:-$(unit_lines)}
@@ -114,7 +122,8 @@ unit_environment() (
     unit_values Environment | unit_words
     for pattern in $(unit_values EnvironmentFile); do
       for file in ${pattern#-}; do
-        [ -e "$file" ] || [ "$pattern" != "${pattern#-}" ] || die "The service $unit needs the file $file, which does not exist."
+        [ -e "$file" ] || [ "$pattern" != "${pattern#-}" ] ||
+          die "The service $unit needs the file $file, which does not exist."
         [ ! -e "$file" ] || awk -v q="'" '
           held == "" && !/^[ \t]*[A-Za-z_0-9]+[ \t]*=/ { next }
           sub(/\\$/, "") { held = held $0; next }
@@ -150,10 +159,13 @@ unit_prefix() (
   groups=''
   for name in $(unit_values SupplementaryGroups); do ids="$ids $(getent group "$name" | cut -d : -f 3)"; done
   for name in $ids; do groups=$groups${groups:+,}$name; done
-  case $folder in /*) ;; *'~') folder=$(getent passwd "$user" | cut -d : -f 6) ;; *)
-    folder=${folder#?}
-    [ -d "$folder" ] || folder=/
-    ;;
+  case $folder in
+    /*) ;;
+    *'~') folder=$(getent passwd "$user" | cut -d : -f 6) ;;
+    *)
+      folder=${folder#?}
+      [ -d "$folder" ] || folder=/
+      ;;
   esac
   printf '%s\n' setpriv --reuid "$user" --regid "${group:-${ids%% *}}" --groups "$groups" -- env -C "$folder"
 )

@@ -7,7 +7,8 @@
 # Prints the planned updates that are not installed yet. Nothing is downgraded, and nothing that was removed comes back.
 updates_left() (
   installed=$(packages_installed) || exit
-  printf '%s\n' "$installed" = "$planned_updates" | awk '$0 == "=" { planned = 1; next } !planned { has[$1] = $2; partly[$1] = $3; next } !NF { next }
+  printf '%s\n' "$installed" = "$planned_updates" |
+    awk '$0 == "=" { planned = 1; next } !planned { has[$1] = $2; partly[$1] = $3; next } !NF { next }
     { now = ($1 in has) ? has[$1] "" : "-" }
     now != $2 && now != $3 { changed = changed ", " $1 (now == "-" ? " was removed" : " is now " now) }
     now != $3 || partly[$1] { print }
@@ -27,14 +28,16 @@ rpm_planned() {
       --setopt=install_weak_deps=0 $(dnf_unlocked) install ${2:+--downloadonly} $(updates_arguments "$1")
   else
     { [ -z "${2-}" ] || zypper_run --cache-dir "$package_dir" refresh; } &&
-      zypper_run --cache-dir "$package_dir" --no-refresh install --no-recommends ${2:+--download-only} $(updates_arguments "$1")
+      zypper_run --cache-dir "$package_dir" --no-refresh install --no-recommends ${2:+--download-only} \
+        $(updates_arguments "$1")
   fi
 }
 
 # UPDATES. dnf downloads nothing from a local repository, but a trial needs the files.
 rpm_link_local() {
   have dnf || return 0
-  dnf -qC $(dnf_unlocked) repoquery --location $(updates_arguments "$1") | sed -n 's|^file://||p' | xargs -rd '\n' ln -sft .
+  dnf -qC $(dnf_unlocked) repoquery --location $(updates_arguments "$1") | sed -n 's|^file://||p' |
+    xargs -rd '\n' ln -sft .
 }
 
 # UPDATES. Installs them from $package_dir. New packages are dependencies, which autoremove may take again.
@@ -67,14 +70,16 @@ updates_download() (
     { "$@" || { { repository_refresh || exit; } && "$@"; }; } && chown root . && apt_files --print-uris >/dev/null
   else
     rpm_planned "$left" yes && rpm_link_local "$left"
-  fi || die "The planned versions are not available, so nothing was installed on this host. If the repository has changed, create a new plan."
+  fi ||
+    die "The planned versions are not available, so nothing was installed on this host. If the repository has changed, create a new plan."
   echo "$planned_updates" >planned
 )
 
 # FILE, from packages_installed. core/domain/Updates.cpp reads these lines for the report.
 package_changes() {
   packages_installed | awk 'NR == FNR { old[$1] = $2; next } { from = ($1 in old) ? old[$1] "" : "-"; delete old[$1] }
-    from != $2 { print "Changed: " $1, from, $2 } END { for (name in old) print "Changed: " name, old[name], "-" }' "$1" - |
+    from != $2 { print "Changed: " $1, from, $2 } END { for (name in old) print "Changed: " name, old[name], "-" }' \
+    "$1" - |
     awk '{ print } END { print "Packages changed: " NR }'
 }
 
@@ -83,10 +88,17 @@ updates_install() (
   package_dir=$QUORATE_DIR/updates status=0
   : "${planned_updates?This action needs the field updates.}"
   left=$(updates_left) || exit
-  if [ -n "$left" ] && { [ ! -e "$package_dir/planned" ] || echo "$left" | grep -vxFf "$package_dir/planned" >/dev/null; }; then updates_download || exit; fi
+  if [ -n "$left" ] &&
+    { [ ! -e "$package_dir/planned" ] || echo "$left" | grep -vxFf "$package_dir/planned" >/dev/null; }; then
+    updates_download || exit
+  fi
   [ -n "$planned_updates" ] || rm -rf "$package_dir"
   [ -s "$package_dir/before" ] || { mkdir -p "$package_dir" && packages_installed >"$package_dir/before"; } || exit
-  [ -z "$left" ] || if [ "$(package_manager)" = apt ]; then apt_planned "$left"; else rpm_planned "$left"; fi || status=$?
+  [ -z "$left" ] || if [ "$(package_manager)" = apt ]; then
+    apt_planned "$left"
+  else
+    rpm_planned "$left"
+  fi || status=$?
   package_changes "$package_dir/before"
   left=$(updates_left) || exit
   [ -z "$left" ] || die "These updates were not installed: $(echo "$left" | cut -d ' ' -f 1 | xargs)."
@@ -106,10 +118,12 @@ patch_os() (
     echo "$held" | cut -d ' ' -f 1
     apt-mark showhold 2>/dev/null
   )" | xargs)
-  [ -z "$conflicts" ] || die "The plan updates packages that are held back: $conflicts. Create a new plan; the action's field updates must hold them too."
+  [ -z "$conflicts" ] ||
+    die "The plan updates packages that are held back: $conflicts. Create a new plan; the action's field updates must hold them too."
   updates_install || exit
   # The poll looks only for this file.
   if reason=$(reboot_reason); then echo "A reboot is needed. $reason" && touch /run/reboot-required || exit; fi
   blocked=$(echo "$pending" | sed -n 's/^blocked=\([^ ]*\).*/\1/p' | xargs)
-  [ -z "$blocked" ] || die "These updates are still pending: $blocked. Install them by hand to see why, or hold them back."
+  [ -z "$blocked" ] ||
+    die "These updates are still pending: $blocked. Install them by hand to see why, or hold them back."
 )

@@ -40,7 +40,8 @@ packages_installed() (
 
 apt_has_index() (
   [ -z "$(apt-get indextargets)" ] || exit 0
-  [ -n "$(apt-get indextargets --no-release-info)" ] || die "This host has no package repository, so it cannot be patched."
+  [ -n "$(apt-get indextargets --no-release-info)" ] ||
+    die "This host has no package repository, so it cannot be patched."
   die "This host has no package index. Refresh it."
 )
 
@@ -52,7 +53,8 @@ apt_updates() (
   echo "$held" | awk 'NF { print "Package: " $1 "\nPin: version " $2 "\nPin-Priority: 1001\n" }' >"$pins/list" || exit
   [ ! -f /etc/apt/preferences ] || cat /etc/apt/preferences >>"$pins/list" || exit
   if [ -n "$only" ]; then
-    plan=$(apt-get -s --no-remove --only-upgrade --ignore-hold --allow-change-held-packages -o Dir::Etc::preferences="$pins/list" install $only) ||
+    plan=$(apt-get -s --no-remove --only-upgrade --ignore-hold --allow-change-held-packages \
+      -o Dir::Etc::preferences="$pins/list" install $only) ||
       die "$(echo "$plan" | tail -n 3)"
   else
     apt list --upgradable 2>/dev/null | awk '/upgradable from/ { name = $1; sub(/\/.*/, "", name)
@@ -70,7 +72,8 @@ apt_updates() (
   for name in $(echo "$plan" | awk '!/^ / { kept = /kept back/; next } kept'); do
     {
       echo "$name"
-      apt-get -s --ignore-hold --allow-change-held-packages install "$name" 2>/dev/null | awk '/^(Inst|Remv) / { print $2 }'
+      apt-get -s --ignore-hold --allow-change-held-packages install "$name" 2>/dev/null |
+        awk '/^(Inst|Remv) / { print $2 }'
     } |
       grep -xF "$held" >/dev/null || apt-cache policy "$name" | grep '(phased' >/dev/null ||
       awk -v name="${name%:*}" '$1 == name { $4 = "blocked"; print }' "$pins/offered"
@@ -82,7 +85,8 @@ dnf_updates() (
   set -- dnf --cacheonly --setopt='*.skip_if_unavailable=0' ${q_unlocked:+$(dnf_unlocked)}
   names=$(echo "$held" | cut -d ' ' -f 1 | paste -sd ,) format='%{name} %{arch} %{evr}'
   offered=$("$@" -q repoquery --upgrades --latest-limit 1 --qf "$format\n" $only) || exit
-  echo "$offered" | awk -v held=",$names," 'NF == 3 && $2 != "src" { print $0, index(held, "," $1 ",") ? "offered" : "blocked" }'
+  echo "$offered" |
+    awk -v held=",$names," 'NF == 3 && $2 != "src" { print $0, index(held, "," $1 ",") ? "offered" : "blocked" }'
   "$@" -q repoquery --upgrades --security --qf "$format security\n" $only || exit
   if [ -n "${q_security_only-}" ] && [ -z "$only" ]; then
     origins=$("$@" -q repoquery --upgrades --latest-limit 1 --qf "$format %{repoid}\n") || exit
@@ -103,8 +107,11 @@ zypper_updates() (
   } >"$pins/zypp.conf" || exit
   zypper_run repos >/dev/null || die "This host has no package repository, so it cannot be patched."
   set -- zypper_run --no-refresh
-  { { [ -n "$only" ] || "$@" --xmlout list-updates --all; } && "$@" --xmlout list-patches --category security &&
-    (export ZYPP_CONF="$pins/zypp.conf" && "$@" --xmlout update --dry-run $only); } >"$pins/xml" || die "$(sed 's/<[^>]*>//g' "$pins/xml")"
+  {
+    { [ -n "$only" ] || "$@" --xmlout list-updates --all; } && "$@" --xmlout list-patches --category security &&
+      (export ZYPP_CONF="$pins/zypp.conf" && "$@" --xmlout update --dry-run $only)
+  } >"$pins/xml" ||
+    die "$(sed 's/<[^>]*>//g' "$pins/xml")"
   sed -i 's/></>\n</g' "$pins/xml" || exit
   patches=$(sed -n '/kind="patch"/s/.*<update .*name="\([^"]*\)".*/\1/p' "$pins/xml")
   fixed=$([ -z "$patches" ] || "$@" info --conflicts -t patch $patches) || exit
@@ -131,8 +138,13 @@ updates_pending() (
   pins=$(mktemp -d) || exit
   trap 'rm -rf "$pins"' EXIT
   packages_installed >"$pins/installed" || exit
-  case $(package_manager) in apt) apt_updates ;; dnf) dnf_updates ;; zypper) zypper_updates ;; esac >"$pins/marks" || exit
-  package_lines <"$pins/marks" | awk 'NR == FNR { from[$1] = $2; next } { is[$1, $3] } $3 == "ready" || !($1 in to) { to[$1] = $2 }
+  case $(package_manager) in
+    apt) apt_updates ;;
+    dnf) dnf_updates ;;
+    zypper) zypper_updates ;;
+  esac >"$pins/marks" || exit
+  package_lines <"$pins/marks" |
+    awk 'NR == FNR { from[$1] = $2; next } { is[$1, $3] } $3 == "ready" || !($1 in to) { to[$1] = $2 }
     END { for (name in to) printf "%s=%s %s %s%s\n", ((name, "ready") in is) ? "ready" : ((name, "blocked") in is) ? "blocked" : "held",
       name, (name in from) ? from[name] : "-", to[name], ((name, "security") in is) ? " security" : ""
       for (name in to) if (asks && ((name, "unclassified") in is) && ((name, "ready") in is)) print "unclassified=" name
@@ -168,7 +180,11 @@ index_facts() (
   fi
   newest=$(find "$record" /var/lib/apt/lists/*_Packages* /var/lib/apt/lists/*Release /var/cache/*dnf*/*/repodata \
     /var/cache/zypp/raw/*/repodata -prune -printf '%C@ %p\n' 2>/dev/null | sort -n | tail -n 1)
-  if [ "${newest#* }" = "$record" ] && [ -s "$record" ]; then printf '%s\n' "stale=$(cat "$record")"; else echo "indexed=${newest%%.*}"; fi
+  if [ "${newest#* }" = "$record" ] && [ -s "$record" ]; then
+    printf '%s\n' "stale=$(cat "$record")"
+  else
+    echo "indexed=${newest%%.*}"
+  fi
 )
 
 # COMMAND…, which lists updates. core/domain/Updates.cpp reads this.

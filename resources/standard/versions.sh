@@ -6,7 +6,10 @@
 # Prints the package of $program.
 main_package() (
   package_is_known "$installed_by" || exit
-  case $installed_by in deb | rpm) ;; *) die "$program was not installed from a deb or rpm file, so no repository can upgrade it." ;; esac
+  case $installed_by in
+    deb | rpm) ;;
+    *) die "$program was not installed from a deb or rpm file, so no repository can upgrade it." ;;
+  esac
   [ -n "$packages" ] || die "No package is named. Give the setting packages."
   printf '%s\n' "${packages%% *}"
 )
@@ -21,9 +24,14 @@ package_of() (
 versions_offered() (
   export LC_ALL=C
   case $(package_manager) in
-    apt) apt_has_index && observe apt-cache policy "$@" | awk '/^[^ ]/ { name = $1; sub(/:.*/, "", name) }
-      /^ (\*\*\*|   ) [^ ]/ && $NF > 0 { print name, $(NF - 1) }' ;;
-    dnf) dnf -q --cacheonly --setopt='*.skip_if_unavailable=0' $(dnf_unlocked) repoquery --available --qf '%{name} %{evr}\n' "$@" ;;
+    apt)
+      apt_has_index && observe apt-cache policy "$@" | awk '/^[^ ]/ { name = $1; sub(/:.*/, "", name) }
+      /^ (\*\*\*|   ) [^ ]/ && $NF > 0 { print name, $(NF - 1) }'
+      ;;
+    dnf)
+      dnf -q --cacheonly --setopt='*.skip_if_unavailable=0' $(dnf_unlocked) repoquery \
+        --available --qf '%{name} %{evr}\n' "$@"
+      ;;
     zypper) zypper_run --no-refresh search -sx -t package "$@" | awk -F ' *[|] *' '$3 == "package" { print $2, $4 }' ;;
   esac
 )
@@ -38,7 +46,11 @@ list_versions() (
       rpm -q --qf 'rpm %{NAME} %{EVR}' -- "$name"
     fi || exit
     printf '%s\n' "$offered" | awk -v name="$name" '$1 == name { sub(/^0:/, "", $2); printf " %s", $2 }'
-  } 2>&1); then mark=''; else mark='- '; fi
+  } 2>&1); then
+    mark=''
+  else
+    mark='- '
+  fi
   printf 'component=%s %s%s\n' "$1" "$mark" "$(printf '%s\n' "$line" | tail -n 1)"
   [ -n "$mark" ] || repository_ties "$(printf '%s\n' "$line" | tail -n 1 | cut -d ' ' -f 3)"
 )
@@ -46,8 +58,9 @@ list_versions() (
 # VERSION. Prints tie=FILE:LINE for each repository URL with its series. The URL itself may contain a password.
 repository_ties() (
   series=$(printf '%s\n' "${1#*:}" | sed -n 's/^\([0-9]*\)\.\([0-9]*\).*/\1\\.\2/p' | grep .) || exit 0
-  grep -HnsE "^[^#]*:/[^ #]*/v?$series/" /etc/apt/sources.list /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources \
-    /etc/yum.repos.d/*.repo /etc/zypp/repos.d/*.repo | cut -d : -f 1,2 | sed 's/^/tie=/'
+  grep -HnsE "^[^#]*:/[^ #]*/v?$series/" /etc/apt/sources.list /etc/apt/sources.list.d/*.list \
+    /etc/apt/sources.list.d/*.sources /etc/yum.repos.d/*.repo /etc/zypp/repos.d/*.repo |
+    cut -d : -f 1,2 | sed 's/^/tie=/'
 )
 
 # VERSION NAME… The updates that bring these packages and their families to that version, with what they depend on.
@@ -56,18 +69,23 @@ list_changes_to() (
   shift
   family=$(package_family "$@" | cut -d ' ' -f 1 | grep .) || die "The package $* is not installed."
   installed=$(packages_installed) && offered=$(versions_offered $family) || exit
-  due=$(printf '%s\n' "$installed" = "$offered" | awk -v wanted="$wanted" '$0 == "=" { offers = 1 } !offers { has[$1] = $2 $3; next }
+  due=$(printf '%s\n' "$installed" = "$offered" |
+    awk -v wanted="$wanted" '$0 == "=" { offers = 1 } !offers { has[$1] = $2 $3; next }
     { sub(/^0:/, "", $2) } $2 "" == wanted && has[$1] != wanted && !seen[$1]++ { print $1, "-", wanted }')
-  changes=$([ -z "$due" ] || updates_pending "$(updates_arguments "$due")" '' 2>&1) || die "$(printf '%s\n' "$changes" | tail -n 3 | tr -s '\n ' ' ')"
+  changes=$([ -z "$due" ] || updates_pending "$(updates_arguments "$due")" '' 2>&1) ||
+    die "$(printf '%s\n' "$changes" | tail -n 3 | tr -s '\n ' ' ')"
   # The package manager sees nothing to do for a version that is half installed.
-  changes=$(printf '%s\n' "$changes" "$installed" | awk -v names=" $(echo "$family" | xargs) " -v wanted="$wanted" '/^ready=/ { print }
+  changes=$(printf '%s\n' "$changes" "$installed" |
+    awk -v names=" $(echo "$family" | xargs) " -v wanted="$wanted" '/^ready=/ { print }
     $3 == "partly" && $2 "" == wanted && index(names, " " $1 " ") { print "ready=" $1, $2, $2 }')
   printf '%s\n' "$changes" "$installed" | awk -v name="$1" -v wanted="$wanted" '
     ($1 == "ready=" name && $3 "" == wanted) || ($1 == name && $2 "" == wanted) { found = 1 } END { exit !found }' ||
     die "The package manager cannot install $1 $wanted. Try it on the host to see why."
   for name in ${shared_packages-}; do
     ! echo "$family" | grep -qxFe "$name" || continue
-    case $changes in *"ready=$name "*) die "This would also change $name, which another cluster on this host runs." ;; esac
+    case $changes in
+      *"ready=$name "*) die "This would also change $name, which another cluster on this host runs." ;;
+    esac
   done
   printf '%s\n' "$changes"
   printf '%s\n' "$installed" | sed 's/^/installed=/'
@@ -94,7 +112,8 @@ try_downloaded() (
 
 check_holds() (
   [ "$installed_by" = deb ] || not_applicable
-  held=$(observe dpkg-query --show --showformat '${db:Status-Want} ${Package}\n' | sed -n 's/^hold //p' | grep .) || not_applicable
+  held=$(observe dpkg-query --show --showformat '${db:Status-Want} ${Package}\n' | sed -n 's/^hold //p' | grep .) ||
+    not_applicable
   held=$({
     package_family $packages
     printf '%s\n' "${planned_updates-}"

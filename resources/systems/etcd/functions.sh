@@ -20,7 +20,11 @@ accepts_writes() { etcd_change lease/grant '{"TTL": 2}' lease grant 2 && etcd_he
 probe_reads() (
   code=0
   serves_reads -m 0.9 || code=$?
-  case $code in 0 | 28) exit "$code" ;; 7 | 22 | 52 | 56) ;; *) not_verified "etcd cannot be asked at $endpoint." ;; esac
+  case $code in
+    0 | 28) exit "$code" ;;
+    7 | 22 | 52 | 56) ;;
+    *) not_verified "etcd cannot be asked at $endpoint." ;;
+  esac
   own=${http_endpoint:-$endpoint}
   set -f
   for host in $(etcd_disk_options | value_of initial-cluster | tr , '\n' | sed 's|.*://||; s/:[0-9]*$//'); do
@@ -34,7 +38,10 @@ probe_reads() (
 status_and_members() {
   url=${http_endpoint:-$endpoint}/v3/maintenance/status members=''
   reply=$(etcd_http /v3/cluster/member/list --fail-early -d '{}' -w , --url "$url" --url "$url") || return
-  case $reply in *'"raftIndex"'*'"raftIndex"'*) ;; *) reply=$(etcd_ctl_json endpoint status --endpoints "$endpoint"), || return ;; esac
+  case $reply in
+    *'"raftIndex"'*'"raftIndex"'*) ;;
+    *) reply=$(etcd_ctl_json endpoint status --endpoints "$endpoint"), || return ;;
+  esac
   case $reply in *'"members"'* | *'"isLearner"'*) ;; *) members=$(etcd_ctl_json member list 2>/dev/null) || true ;; esac
   printf '[%s%s]\n' "$reply" "${members:-null}"
 }
@@ -84,7 +91,8 @@ examine_data() (
 
 # A result lapses with its process, or with the database of a stopped member.
 read_kept() {
-  [ -e "$kept" ] && read -r of at state database <"$kept" && [ "$of" = "$running" ] && [ -e "${database:-/}" ] || state='' at=0
+  [ -e "$kept" ] && read -r of at state database <"$kept" && [ "$of" = "$running" ] &&
+    [ -e "${database:-/}" ] || state='' at=0
 }
 
 # Prints "agrees", "diverged", "lost" or "unknown". Hashing reads the whole database, so a result is kept for a while.
@@ -92,7 +100,8 @@ read_kept() {
 data_state() {
   keep_seconds=60 recheck_seconds=10 wait_seconds=3 kept=/run/quorate-etcd-${unit:-member}
   { read -r running _ <"$kept" && read -r name <"/proc/$running/comm" && [ "$name" = etcd ]; } 2>/dev/null ||
-    running=$(if [ -n "$unit" ]; then service_property MainPID; else etcd_pid; fi) && [ "$running" != 0 ] || running=stopped
+    running=$(if [ -n "$unit" ]; then service_property MainPID; else etcd_pid; fi) &&
+    [ "$running" != 0 ] || running=stopped
   IFS=. read -r uptime _ </proc/uptime
   read_kept
   case $running:$state in stopped:* | *:diverged) keep_seconds=$recheck_seconds ;; esac
@@ -161,7 +170,8 @@ upgrade_is_supported() (
   case $running:$target_version in
     3.4.*:3.5*)
       [ "$kind" != learner ] || not_applicable # it refuses the question, which the voters answer for the cluster
-      ! uses_authentication || die "etcd does not support a rolling upgrade from 3.4 to 3.5 while user authentication is on."
+      ! uses_authentication ||
+        die "etcd does not support a rolling upgrade from 3.4 to 3.5 while user authentication is on."
       ;;
     3.5.*:3.6*)
       etcd_read_disk
@@ -176,7 +186,8 @@ upgrade_is_supported() (
 leading_id() (
   status=$(etcd_status) || exit
   printf '%s\n' "$status" | json_flatten |
-    awk -F = '/header\.member_id=/ { self = $2 } /(^|\.)leader=/ { leader = $2 } END { if (self == leader "") print self }'
+    awk -F = \
+      '/header\.member_id=/ { self = $2 } /(^|\.)leader=/ { leader = $2 } END { if (self == leader "") print self }'
 )
 
 # Prints the ID of a voter that has this member's data and serves clients. If no member's client port can be asked from
@@ -208,7 +219,8 @@ move_leader() (
     exit 0
   }
   next=$(successor "$self")
-  [ -n "$next" ] || [ -z "${new_leader-}" ] || die "The chosen member does not serve clients or has other data, so the leadership was not moved."
+  [ -n "$next" ] || [ -z "${new_leader-}" ] ||
+    die "The chosen member does not serve clients or has other data, so the leadership was not moved."
   [ -n "$next" ] || die "No other voting member serves clients and has the same data, so the leadership was not moved."
   etcd_change maintenance/transfer-leadership "{\"targetID\": \"$next\"}" move-leader "$(printf %x "$next")"
 )

@@ -90,10 +90,12 @@ find_galera() (
   # shellcheck disable=SC2086
   facts=$(service_facts ${unit:-$service_units})
   unit=$(printf '%s\n' "$facts" | value_of unit)
-  case $facts in '') exit 0 ;; *garb*)
-    printf '%s\n' "$facts"
-    exit
-    ;;
+  case $facts in
+    '') exit 0 ;;
+    *garb*)
+      printf '%s\n' "$facts"
+      exit
+      ;;
   esac
   options=$(read_options && printf '%s\n' "$options") || true
   grep -qs libgalera "/proc/$(service_pid)/maps" || is_on wsrep-on || exit 0
@@ -121,7 +123,8 @@ check_flags() {
   done
   ! provider_options | grep -qi '^pc.bootstrap=[1ty]' || die "pc.bootstrap is left in wsrep_provider_options."
   is_on wsrep-on || die "wsrep_on is off in the configuration, so the server would start outside the cluster."
-  disk_option wsrep-cluster-address | grep -q '://[^?]' || die "wsrep_cluster_address lists no members, so the server would form a cluster of its own."
+  disk_option wsrep-cluster-address | grep -q '://[^?]' ||
+    die "wsrep_cluster_address lists no members, so the server would form a cluster of its own."
 }
 
 # With --help, the server checks its options and exits.
@@ -129,7 +132,8 @@ check_flags() {
 validate_options() (
   set -f
   # Outside a primary component, only a session that does not replicate may read a table.
-  plugins=$(ask_server 'set session wsrep_on = 0; select group_concat(distinct dl separator ";") from mysql.plugin' | grep -vx NULL) || true
+  plugins=$(ask_server 'set session wsrep_on = 0; select group_concat(distinct dl separator ";") from mysql.plugin' |
+    grep -vx NULL) || true
   messages=$([ -z "${trial:-}" ] || find "$trial/tree" -path '*/english/errmsg.sys' | sed 's|/english/.*||; q')
   # shellcheck disable=SC2086 # one option a word
   said=$(
@@ -139,8 +143,11 @@ validate_options() (
         ${messages:+"--lc-messages-dir=$messages"} --help --verbose || echo "status $?" >&2
     } 2>&3 | sed -n 's/^datadir .*/options listed/p'
   )
-  if error=$(printf '%s\n' "$said" | grep -vF '[Warning]' | grep -m 1 'unknown \(variable\|option\)\|while setting\|in config file\|defaults handling\|requires an arg'); then
-    case $said in *"Can't open shared library"*) not_verified "A plugin could not be loaded for the test: ${error#*] }" ;; esac
+  if error=$(printf '%s\n' "$said" | grep -vF '[Warning]' |
+    grep -m 1 'unknown \(variable\|option\)\|while setting\|in config file\|defaults handling\|requires an arg'); then
+    case $said in
+      *"Can't open shared library"*) not_verified "A plugin could not be loaded for the test: ${error#*] }" ;;
+    esac
     die "MariaDB would not start: ${error#*] }"
   fi
   last=$(printf '%s\n' "$said" | grep -v 'Warning\|Aborting\|^status \|^options listed' | tail -n 1)
@@ -154,7 +161,8 @@ validate_options() (
 
 check_configuration() {
   read_options
-  for file in "$(disk_option wsrep-provider)" "$(disk_option ssl-key)" "$(provider_options | value_of socket.ssl_key)"; do
+  for file in "$(disk_option wsrep-provider)" "$(disk_option ssl-key)" \
+    "$(provider_options | value_of socket.ssl_key)"; do
     case $file in /*) as_unit test -r "$file" || die "The service $unit cannot read $file." ;; esac
   done
   if service_is_active; then
@@ -172,7 +180,11 @@ check_configuration() {
 # A node that was away for long needs a full copy.
 check_state_transfer() {
   read_options
-  case $(disk_option wsrep-sst-method) in '' | rsync*) need_tools rsync ;; maria*backup) need_tools mariabackup socat ;; *) not_applicable ;; esac
+  case $(disk_option wsrep-sst-method) in
+    '' | rsync*) need_tools rsync ;;
+    maria*backup) need_tools mariabackup socat ;;
+    *) not_applicable ;;
+  esac
 }
 
 check_dump_space() {
@@ -188,13 +200,18 @@ installed_series() {
     run_trusted "$program" --no-defaults --version | sed -n 's/.* Ver //p'
     if [ "$installed_by" = rpm ]; then
       rpm -q --qf '%{VERSION}\n' -- "${packages%% *}"
-    else dpkg-query --show --showformat '${source:Upstream-Version}\n' -- "${packages%% *}"; fi
+    else
+      dpkg-query --show --showformat '${source:Upstream-Version}\n' -- "${packages%% *}"
+    fi
   } 2>/dev/null | grep -oE '^[0-9]+\.[0-9]+' | grep -m 1 . || fail_unknown "$program did not report its version."
 }
 
 check_series() {
   series=$(installed_series) || exit
-  case $target_version in '' | "$series".*) ;; *) die "MariaDB $series is installed, and $target_version is of another release series." ;; esac
+  case $target_version in
+    '' | "$series".*) ;;
+    *) die "MariaDB $series is installed, and $target_version is of another release series." ;;
+  esac
 }
 
 # A dry run of rpm runs no scripts, so it cannot meet this refusal.

@@ -9,7 +9,8 @@ vrrp_state() (
   folder=$(process_variable "$pid" TMPDIR) tries=0
   file=/proc/$pid/root${folder:-/tmp}/keepalived.data
   if [ -z "$(find "$file" -user root -mmin -1 2>/dev/null)" ] || ! grep -q '< Interfaces >' "$file" ||
-    ! journalctl -q -n 1 -o cat "_SYSTEMD_UNIT=${keepalived_unit%.service}.service" | grep -q '^Printing VRRP data'; then
+    ! journalctl -q -n 1 -o cat "_SYSTEMD_UNIT=${keepalived_unit%.service}.service" |
+    grep -q '^Printing VRRP data'; then
     stamp=$(stat -c %y "$file" 2>/dev/null) || true
     kill -USR1 "$pid"
     until [ "$(stat -c %y "$file" 2>/dev/null)" != "$stamp" ] && grep -q '< Interfaces >' "$file"; do
@@ -125,7 +126,8 @@ vrrp_start() (
 )
 
 vrrp_program() {
-  service_property ExecStart "$keepalived_unit" | sed -n 's/^{ path=\([^ ]*\/keepalived\) .*/\1/p' | grep . || command -v keepalived || true
+  service_property ExecStart "$keepalived_unit" | sed -n 's/^{ path=\([^ ]*\/keepalived\) .*/\1/p' | grep . ||
+    command -v keepalived || true
 }
 
 vrrp_is_current() (unit=$keepalived_unit program=$(vrrp_program) && service_runs_program)
@@ -147,9 +149,12 @@ vrrp_validate() (
   case $help in *--use-file*) ;; *) fail_unknown "$path does not run. $help" ;; esac
   printf '%s\n' "$help" | grep -q -e --config-test || not_verified "$path cannot test its configuration."
   if ! said=$(run_trusted "$path" -t -f "$config_file" ${identity:+-i "$identity"} 2>&1); then
-    known=$(journalctl -q -o cat "_SYSTEMD_INVOCATION_ID=$(service_property InvocationID "$keepalived_unit")" | sed 's/^([^)]*Line [0-9]*) //' | sort -u)
+    known=$(journalctl -q -o cat "_SYSTEMD_INVOCATION_ID=$(service_property InvocationID "$keepalived_unit")" |
+      sed 's/^([^)]*Line [0-9]*) //' | sort -u)
     said=$(printf '%s\n' "${said:-The test failed without a message.}" |
-      grep -viE 'script_security not enabled|truncating auth_pass|default user .keepalived_script|is not used|deprecated' | uniq | while read -r line; do
+      grep -viE \
+        'script_security not enabled|truncating auth_pass|default user .keepalived_script|is not used|deprecated' |
+      uniq | while read -r line; do
       printf '%s\n' "$known" | grep -qxFe "${line#(*Line *) }" || printf '%s\n' "$line"
     done | sed 3,\$d)
     [ -z "$said" ] || die "keepalived rejects $config_file: $said"
@@ -157,14 +162,15 @@ vrrp_validate() (
   words=$(vrrp_configuration "$config_file" | cut -d / -f 1)
   for vip in $(vrrp_addresses); do
     case $vip in *:*) continue ;; esac # IPv6 has many spellings, and parameters can hide any address
-    printf '%s\n' "$words" | grep -qx -e "$vip" -e '[@~].*' -e '.*\$.*' || die "$config_file no longer has the virtual address $vip."
+    printf '%s\n' "$words" | grep -qx -e "$vip" -e '[@~].*' -e '.*\$.*' ||
+      die "$config_file no longer has the virtual address $vip."
   done
 )
 
 # SCHEME HOST. Prints the HTTP status, the target of a redirect or "-", and curl's exit status. Nothing secret is sent.
 proxy_request() {
-  curl -q -gks -m "${request_seconds:-1.5}" --noproxy '*' -o /dev/null -w '%{http_code} -%{redirect_url}' --connect-to "::$2:" \
-    --url "$1://${http_host:-$2}:$port/${http_path#/}" && echo ' 0' || echo " $?"
+  curl -q -gks -m "${request_seconds:-1.5}" --noproxy '*' -o /dev/null -w '%{http_code} -%{redirect_url}' \
+    --connect-to "::$2:" --url "$1://${http_host:-$2}:$port/${http_path#/}" && echo ' 0' || echo " $?"
 }
 
 # SCHEME HOST. Says so if some requests fail, but not all: one server of several may fail them although its
@@ -176,7 +182,8 @@ proxy_fails_partly() (
   case ${program##*/} in nginx*) exit 1 ;; esac
   set -- --connect-to "::$2:"
   while [ $((requests -= 1)) -ge 0 ]; do set -- "$@" -o /dev/null --url "$url"; done
-  curl -q -gks -m "$seconds" --fail-early --noproxy '*' --http1.1 -H 'Connection: close' -w '%{http_code}\n' "$@" | awk -v least="$errors_min" '
+  curl -q -gks -m "$seconds" --fail-early --noproxy '*' --http1.1 -H 'Connection: close' -w '%{http_code}\n' "$@" |
+    awk -v least="$errors_min" '
     /^50[0234]/ { bad++; code = $0 } /^[1-4]/ && !/^429/ { good++ }
     END { if (bad < least || !good) exit 1; print "returns HTTP " code " for some requests" }'
 )
@@ -199,19 +206,21 @@ proxy_ask() (
       secure=$(echo "$2" | sed -En 's|^-https://[^/]*:([0-9]+)(/.*)?$|\1|p' | grep .) || secure=443
       if [ -n "$(ss -Hltn "sport = :$secure")" ]; then
         reply=$(port=$secure proxy_request https "$host")
-        case $reply in [1-5]*)
-          port=$secure scheme=https
-          set -- "${reply%% *}" - 0
-          ;;
+        case $reply in
+          [1-5]*)
+            port=$secure scheme=https
+            set -- "${reply%% *}" - 0
+            ;;
         esac
       fi
       ;;
     400:* | 000:-:5[256])
       reply=$(proxy_request https "$host")
-      case $reply in [1-5]* | *' 28')
-        scheme=https
-        set -- "${reply%% *}" - "${reply##* }"
-        ;;
+      case $reply in
+        [1-5]* | *' 28')
+          scheme=https
+          set -- "${reply%% *}" - "${reply##* }"
+          ;;
       esac
       ;;
   esac
@@ -228,14 +237,16 @@ proxy_ask() (
     *:5[256])
       idle_seconds=0.3 status=0
       greeting=$(curl -q -gs -m "$idle_seconds" --noproxy '*' "telnet://$host:$port" </dev/null) || status=$?
-      case $status:$greeting in 0: | 56:) why="closes every connection" ;; 1:)
-        echo "declines:$port"
-        exit
-        ;;
-      *)
-        echo responds
-        exit
-        ;;
+      case $status:$greeting in
+        0: | 56:) why="closes every connection" ;;
+        1:)
+          echo "declines:$port"
+          exit
+          ;;
+        *)
+          echo responds
+          exit
+          ;;
       esac
       ;;
     *)
@@ -243,7 +254,11 @@ proxy_ask() (
       exit
       ;;
   esac
-  if [ -z "$http_host${http_path#/}" ] && haproxy_port_facts | grep -qx selective; then echo "declines:$port"; else echo "fails:$port $why"; fi
+  if [ -z "$http_host${http_path#/}" ] && haproxy_port_facts | grep -qx selective; then
+    echo "declines:$port"
+  else
+    echo "fails:$port $why"
+  fi
 )
 
 # A busy service may fail one request.
@@ -262,12 +277,16 @@ proxy_ask_own() (
     result=$(sample=yes proxy_ask_twice "$vip")
   elif ss -Hltn "sport = :$port" | grep -qF -e " $own:" -e " $own%" -e " $any%" -e " *%"; then
     result=declines:$port
-  else result=$(proxy_ask_twice "$loopback"); fi
-  case $result in declines:*)
-    port=${result#*:}
-    states=$(haproxy_port_facts | sed -n 's/^to:/backend:/p' | while read -r name; do printf '%s\n' "$backends" | value_of "$name"; done)
-    case $states in *up*) result=responds ;; *unchecked*) ;; *down*) result="fails:$port has no backend" ;; esac
-    ;;
+  else
+    result=$(proxy_ask_twice "$loopback")
+  fi
+  case $result in
+    declines:*)
+      port=${result#*:}
+      states=$(haproxy_port_facts | sed -n 's/^to:/backend:/p' |
+        while read -r name; do printf '%s\n' "$backends" | value_of "$name"; done)
+      case $states in *up*) result=responds ;; *unchecked*) ;; *down*) result="fails:$port has no backend" ;; esac
+      ;;
   esac
   echo "$vip=$result"
 )
@@ -281,7 +300,8 @@ proxy_state() (
 # RESULTS, as ADDRESS=RESULT lines. Fails with a sentence for each failure.
 proxy_failures() {
   case $1 in *=silent:* | *=fails:*) ;; *) return 0 ;; esac
-  echo "$1" | sed -n 's/^\(.*\)=silent:\(.*\)/\1=fails:\2 does not respond/; s/^\(.*\)=fails:\([0-9]*\) \(.*\)/The proxy for \1 \3 on port \2./p'
+  echo "$1" |
+    sed -n 's/^\(.*\)=silent:\(.*\)/\1=fails:\2 does not respond/; s/^\(.*\)=fails:\([0-9]*\) \(.*\)/The proxy for \1 \3 on port \2./p'
   return 1
 }
 
@@ -292,7 +312,8 @@ proxy_serves() {
 
 # nginx may be a backend of a stopped HAProxy.
 proxy_find() {
-  process_find haproxy || { { [ -n "$unit" ] || ! systemctl -q is-enabled haproxy 2>/dev/null; } && process_find nginx; }
+  process_find haproxy ||
+    { { [ -n "$unit" ] || ! systemctl -q is-enabled haproxy 2>/dev/null; } && process_find nginx; }
 }
 
 # PID. Prints NAME=VALUE lines for discovery.
@@ -301,7 +322,9 @@ proxy_facts() (
   process_facts "$pid"
   name=$(cat "/proc/$pid/comm")
   ss -Hltnp | grep -F "(\"$name\"," | grep -oE '[^ ]+:[0-9]+ ' | sed 's/^/listens=/; s/ $//'
-  if [ "$name" = nginx ]; then nginx_certificates; else
+  if [ "$name" = nginx ]; then
+    nginx_certificates
+  else
     haproxy_certificates
     haproxy_routes | awk '$3 == "stats" { print "stats=" $2 }'
   fi
@@ -310,7 +333,8 @@ proxy_facts() (
 # PROGRAM. A deb file's revision counts, because security updates change nothing else.
 # The program may not know all of it.
 proxy_version() (
-  version=$(run_trusted "$1" -v 2>&1 | sed -n 's/^HA-\{0,1\}Proxy version \([^ ]*\).*/\1/p; s/^nginx version: [^/]*\/\([^ ]*\).*/\1/p')
+  version=$(run_trusted "$1" -v 2>&1 |
+    sed -n 's/^HA-\{0,1\}Proxy version \([^ ]*\).*/\1/p; s/^nginx version: [^/]*\/\([^ ]*\).*/\1/p')
   case ${installed_by:-deb}:${packages-} in
     deb:?*)
       # shellcheck disable=SC3013 # every shell has -ef
@@ -388,17 +412,21 @@ haproxy_routes() {
 }
 
 # Prints those facts for $vip and $port.
-haproxy_port_facts() { haproxy_routes 2>/dev/null | awk -v vip="$vip" -v port="$port" '($1 == "*" || $1 == vip) && $2 == port { print $3 }'; }
+haproxy_port_facts() {
+  haproxy_routes 2>/dev/null | awk -v vip="$vip" -v port="$port" '($1 == "*" || $1 == vip) && $2 == port { print $3 }'
+}
 
 # Prints backend:NAME=up, unchecked, down, or down-in-use if clients have asked for it.
 # It needs the master or a statistics socket.
 haproxy_backends() (
   case ${program##*/} in nginx*) exit 1 ;; esac
   pid=$(service_pid) || exit
-  socket=$(haproxy_configuration | awk '$1 $2 == "statssocket" && sub(/^(unix@)?\//, "/", $3) { print $3; exit }') worker=
+  socket=$(haproxy_configuration | awk '$1 $2 == "statssocket" && sub(/^(unix@)?\//, "/", $3) { print $3; exit }') \
+  worker=
   [ -S "$socket" ] || socket=$(process_option "$pid" -S | cut -d , -f 1) worker='@1 '
   [ -S "$socket" ] || exit
-  echo "${worker}show stat; quit" | curl -q -s -m 1 --noproxy '*' --unix-socket "$socket" telnet://localhost | awk -F , '
+  echo "${worker}show stat; quit" |
+    curl -q -s -m 1 --noproxy '*' --unix-socket "$socket" telnet://localhost | awk -F , '
     NR == 1 || NF < 18 || $2 == "FRONTEND" { next }
     $2 != "BACKEND" { servers[$1] = 1; if ($18 ~ /^UP/) checked[$1] = 1; next }
     servers[$1] { print "backend:" $1 "=" ($18 !~ /^UP/ ? "down" ($8 > 0 ? "-in-use" : "") : checked[$1] ? "up" : "unchecked") }'
@@ -407,7 +435,8 @@ haproxy_backends() (
 # PROGRAM. Prints one directive a line, after "base FILE".
 nginx_configuration() (
   file=$(nginx_file)
-  run_trusted "$1" -qT ${file:+-c "$file"} | sed '1s/^# configuration file/base/; s/#.*//' | tr ';{}' '[\n*]' | tr -d "\"'"
+  run_trusted "$1" -qT ${file:+-c "$file"} | sed '1s/^# configuration file/base/; s/#.*//' |
+    tr ';{}' '[\n*]' | tr -d "\"'"
 )
 
 # HAProxy's configuration may use the variables of its service.
@@ -420,7 +449,8 @@ proxy_validate() (
     *)
       set -- -c
       for file in $(haproxy_files); do set -- "$@" -f "$file"; done
-      for name in $(haproxy_configuration | grep -oE '\$\{?[A-Z_][A-Z_0-9]*' | tr -d '{$' | grep -v '^\(LD_\|PATH$\)' | sort -u); do
+      for name in $(haproxy_configuration | grep -oE '\$\{?[A-Z_][A-Z_0-9]*' | tr -d '{$' |
+        grep -v '^\(LD_\|PATH$\)' | sort -u); do
         if value=$(process_variable "$(service_pid)" "$name" | grep .); then export "$name=$value"; fi
       done
       ;;
@@ -443,20 +473,27 @@ proxy_can_listen() (
     *) observe haproxy_configuration ;;
   esac >/dev/null || exit
   case ${program##*/} in
-    nginx*) nginx_configuration "$program" 2>/dev/null | sed -En '/\s(udp|quic)/d; s/^\s*listen\s+(([0-9.]+):|\S*:)?([0-9]+)(\s.*)?$/\2 \3 bind/p' | sed -E 's/^(0.0.0.0)? /* /' ;;
+    nginx*)
+      nginx_configuration "$program" 2>/dev/null |
+        sed -En '/\s(udp|quic)/d; s/^\s*listen\s+(([0-9.]+):|\S*:)?([0-9]+)(\s.*)?$/\2 \3 bind/p' |
+        sed -E 's/^(0.0.0.0)? /* /'
+      ;;
     *) haproxy_routes ;;
   esac | grep -E ' (bind|transparent)$' | while read -r address number how; do
     other=$(observe ss -ltnp "sport = :$number" | sed 1d | grep -vF -e "(\"${program##*/}\"," -e '("systemd",' |
-      awk -v address="$address" 'address == "*" || $4 ~ /^(\*|0\.0\.0\.0):/ || index($4, address ":") == 1' | cut -sd '"' -f 2 | head -n 1)
+      awk -v address="$address" 'address == "*" || $4 ~ /^(\*|0\.0\.0\.0):/ || index($4, address ":") == 1' |
+      cut -sd '"' -f 2 | head -n 1)
     [ -z "$other" ] || die "$unit is configured to listen on port $number, which $other uses."
     case $how:$address in transparent:* | *:\* | *:127.*) continue ;; *:*:*) family=ipv6 ;; *) family=ipv4 ;; esac
     case " $virtual_address " in *" $address "*) ;; *) [ -z "$(ip -o address show to "$address")" ] || continue ;; esac
     needs="$unit can listen at $address only with net.$family.ip_nonlocal_bind=1"
     grep -qx 1 "/proc/sys/net/$family/ip_nonlocal_bind" || die "$needs, which is not set."
-    case " $actions " in *' reboot '*)
-      grep -qsE "^[ -]*net.$family.ip_nonlocal_bind *= *1" /etc/sysctl.conf /etc/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf ||
-        die "$needs, which no file in /etc/sysctl.d sets at boot."
-      ;;
+    case " $actions " in
+      *' reboot '*)
+        grep -qsE "^[ -]*net.$family.ip_nonlocal_bind *= *1" /etc/sysctl.conf /etc/sysctl.d/*.conf \
+          /usr/lib/sysctl.d/*.conf ||
+          die "$needs, which no file in /etc/sysctl.d sets at boot."
+        ;;
     esac
   done
 )
@@ -487,7 +524,10 @@ haproxy_certificates() {
         case $use:$file in
           *.key | *.ocsp | *.issuer | *.sctl) ;;
           tls:* | CA:*) printf '%s\n' "$use=$file" ;;
-          *) printf '%s\n' "$use=$file|$(grep -ls 'PRIVATE KEY-----' "$file" "$file.key" "${file%.*}.key" | head -n 1)|$listeners|$names" ;;
+          *)
+            printf '%s\n' "$use=$file|$(grep -ls 'PRIVATE KEY-----' "$file" "$file.key" "${file%.*}.key" |
+              head -n 1)|$listeners|$names"
+            ;;
         esac
       done
     done
@@ -499,12 +539,15 @@ proxy_reload() (
   pid=$(if [ -n "$unit" ]; then service_pid; else proxy_find; fi) || exit 0
   [ "$installed_by" = container ] || proxy_validate || exit
   case ${program##*/} in nginx*) signal=HUP ;; *) signal=USR2 ;; esac
-  [ "$signal" = HUP ] || [ "$installed_by" = container ] || [ "$(proxy_version "/proc/$pid/exe")" = "$(proxy_version "$program")" ] ||
+  [ "$signal" = HUP ] || [ "$installed_by" = container ] ||
+    [ "$(proxy_version "/proc/$pid/exe")" = "$(proxy_version "$program")" ] ||
     die "A reload would change the version of HAProxy. Use keepalived-upgrade first."
   before=$(process_children "$pid")
   if [ -n "$unit" ] && [ "$(service_property CanReload)" = yes ]; then
     systemctl reload -- "$unit"
-  else [ -n "$before" ] && kill -s "$signal" "$pid"; fi || die "The proxy could not be reloaded."
+  else
+    [ -n "$before" ] && kill -s "$signal" "$pid"
+  fi || die "The proxy could not be reloaded."
   deadline=$(($(date +%s) + reload_seconds))
   until [ -z "$before" ] || process_children "$pid" | grep -qvxFe "$before"; do
     [ "$(date +%s)" -lt "$deadline" ] || die "The proxy started no new worker after the reload. Its log says why."

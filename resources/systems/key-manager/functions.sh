@@ -32,7 +32,9 @@ need_upgrade_space() {
 
 need_licence() {
   verdict=$(controller --check-license 2>&1) || die "The licence check failed: $verdict"
-  case $verdict in *'No valid licenses found'*) die "Key Manager has no valid licence, so a back end would not start. Import one." ;; esac
+  case $verdict in
+    *'No valid licenses found'*) die "Key Manager has no valid licence, so a back end would not start. Import one." ;;
+  esac
 }
 
 # The server can be stopped, and will start again.

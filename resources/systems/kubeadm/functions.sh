@@ -35,7 +35,8 @@ read_certificate() {
 # URL OPTION… Asks as the kubelet, or as $identity. A worker may have no kubectl, and curl starts ten times as fast.
 api_get() (
   identity=${identity:-/etc/kubernetes/kubelet.conf}
-  exec curl -q -gsS -m "${q_request_seconds:-2}" --noproxy '*' --cacert "$pki/ca.crt" --cert /dev/fd/7 --key /dev/fd/8 "$@" 7<<CERTIFICATE 8<<KEY
+  exec curl -q -gsS -m "${q_request_seconds:-2}" --noproxy '*' --cacert "$pki/ca.crt" --cert /dev/fd/7 \
+    --key /dev/fd/8 "$@" 7<<CERTIFICATE 8<<KEY
 $(kubeconfig_pem "$identity" client-certificate)
 CERTIFICATE
 $(kubeconfig_pem "$identity" client-key)
@@ -47,15 +48,21 @@ KEY
 kube() (
   export NO_PROXY='*' no_proxy='*'
   server=$(own_api 2>/dev/null) || true
-  exec kubectl --kubeconfig /etc/kubernetes/admin.conf --cache-dir /run/quorate-kubectl ${server:+--server "$server"} --request-timeout 20s "$@"
+  exec kubectl --kubeconfig /etc/kubernetes/admin.conf --cache-dir /run/quorate-kubectl ${server:+--server "$server"} \
+    --request-timeout 20s "$@"
 )
 
-own_api() { sed -n "s|.*kube-apiserver.advertise-address.endpoint: *'\{0,1\}\([^']*\).*|https://\1|p" /etc/kubernetes/manifests/kube-apiserver.yaml; }
+own_api() {
+  sed -n "s|.*kube-apiserver.advertise-address.endpoint: *'\{0,1\}\([^']*\).*|https://\1|p" \
+    /etc/kubernetes/manifests/kube-apiserver.yaml
+}
 
 # NAME KEY. Every node may read kubeadm's ConfigMaps.
 config_map() {
-  observe api_get "$api_url/api/v1/namespaces/kube-system/configmaps/$1" -f -m 10 --retry 2 -H 'Accept: application/yaml' |
-    awk -v key="  $2: |" '!/^(    |$)/ { inside = index($0, key) == 1; next } inside { print substr($0, 5) }' | grep . ||
+  observe api_get "$api_url/api/v1/namespaces/kube-system/configmaps/$1" -f -m 10 --retry 2 \
+    -H 'Accept: application/yaml' |
+    awk -v key="  $2: |" '!/^(    |$)/ { inside = index($0, key) == 1; next } inside { print substr($0, 5) }' |
+    grep . ||
     fail_unknown "The ConfigMap $1 cannot be read."
 }
 
@@ -63,7 +70,10 @@ cluster_configuration() { config_map kubeadm-config ClusterConfiguration; }
 cluster_setting() { cluster_configuration | yaml_flatten | value_of "$1"; }
 
 # COMPONENT FLAG [DEFAULT]
-manifest_flag() { sed -n "s/^ *- [\"']\{0,1\}--$2=\([^\"']*\).*/\1/p" "/etc/kubernetes/manifests/$1.yaml" | tail -n 1 | grep . || printf '%s\n' "${3-}"; }
+manifest_flag() {
+  sed -n "s/^ *- [\"']\{0,1\}--$2=\([^\"']*\).*/\1/p" "/etc/kubernetes/manifests/$1.yaml" | tail -n 1 | grep . ||
+    printf '%s\n' "${3-}"
+}
 
 # In the order in which kubeadm restarts them.
 static_pods() {
@@ -85,21 +95,28 @@ eventually() (
 
 # Prints those that kubeadm issues.
 leaf_certificates() {
-  ls -d "$pki"/apiserver*.crt "$pki"/front-proxy-client.crt "$pki"/etcd/server.crt "$pki"/etcd/peer.crt "$pki"/etcd/healthcheck-client.crt \
-    /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /etc/kubernetes/controller-manager.conf /etc/kubernetes/scheduler.conf 2>/dev/null || true
+  ls -d "$pki"/apiserver*.crt "$pki"/front-proxy-client.crt "$pki"/etcd/server.crt "$pki"/etcd/peer.crt \
+    "$pki"/etcd/healthcheck-client.crt /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf \
+    /etc/kubernetes/controller-manager.conf /etc/kubernetes/scheduler.conf 2>/dev/null || true
 }
 
-kubelet_certificate() { kubeconfig_field /etc/kubernetes/kubelet.conf client-certificate || echo /etc/kubernetes/kubelet.conf; }
+kubelet_certificate() {
+  kubeconfig_field /etc/kubernetes/kubelet.conf client-certificate || echo /etc/kubernetes/kubelet.conf
+}
 has_expired() { read_certificate "$1" -checkend 0 2>/dev/null | grep -q 'will expire'; }
 
 expired_certificates() (
-  for file in $(! is_control_plane || leaf_certificates) "$(kubelet_certificate)"; do ! has_expired "$file" || echo "$file"; done
+  for file in $(! is_control_plane || leaf_certificates) "$(kubelet_certificate)"; do
+    ! has_expired "$file" || echo "$file"
+  done
 )
 
 # Prints "FILE URL" for each listener.
 served_certificates() {
   echo "$pki/apiserver.crt $api_url"
-  [ "$etcd_place" != pod ] || printf '%s\n' "$pki/etcd/server.crt $endpoint" "$pki/etcd/peer.crt $(manifest_flag etcd initial-advertise-peer-urls)"
+  [ "$etcd_place" != pod ] ||
+    printf '%s\n' "$pki/etcd/server.crt $endpoint" \
+      "$pki/etcd/peer.crt $(manifest_flag etcd initial-advertise-peer-urls)"
 }
 
 # Sets $endpoint to the member that the API server has on this host, or else to its first.
@@ -112,47 +129,62 @@ find_etcd() {
     etcd_place=pod
   elif [ -n "$endpoint" ]; then
     etcd_place=service
-  else etcd_place=elsewhere; fi
+  else
+    etcd_place=elsewhere
+  fi
   endpoint=${endpoint:-$(echo "$urls" | head -n 1)}
 }
 
 # URL
 addresses_of() (
   name=$(printf '%s\n' "$1" | sed 's|^[a-z]*://||; s|/.*||; s/:[0-9]*$//; s/[][]//g')
-  case $name in *:*) echo "$name" ;; *[!0-9.]*) getent ahosts "$name" | cut -d ' ' -f 1 | sort -u ;; *) echo "$name" ;; esac
+  case $name in
+    *:*) echo "$name" ;;
+    *[!0-9.]*) getent ahosts "$name" | cut -d ' ' -f 1 | sort -u ;;
+    *) echo "$name" ;;
+  esac
 )
 
 # COMPONENT PORT
 health_url() {
-  manifest_flag "$1" bind-address 127.0.0.1 | sed "s/^0\.0\.0\.0\$/127.0.0.1/; s/^::\$/::1/; s/.*:.*/[&]/; s|.*|https://&:$(manifest_flag "$1" secure-port "$2")/healthz|"
+  manifest_flag "$1" bind-address 127.0.0.1 |
+    sed "s/^0\.0\.0\.0\$/127.0.0.1/; s/^::\$/::1/; s/.*:.*/[&]/; s|.*|https://&:$(manifest_flag "$1" secure-port "$2")/healthz|"
 }
 
 # Prints nothing while a manifest is being replaced, so that the earlier findings stay in use.
 control_plane_facts() {
   api_url=$(own_api | grep .) || return 0
   find_etcd
-  printf '%s\n' "api-url=$api_url" "endpoint=$endpoint" "etcd-place=$etcd_place" "ca-file=$(manifest_flag kube-apiserver etcd-cafile)" \
-    "cert-file=$(manifest_flag kube-apiserver etcd-certfile)" "key-file=$(manifest_flag kube-apiserver etcd-keyfile)" \
-    "controller-manager-url=$(health_url kube-controller-manager 10257)" "scheduler-url=$(health_url kube-scheduler 10259)"
+  printf '%s\n' "api-url=$api_url" "endpoint=$endpoint" "etcd-place=$etcd_place" \
+    "ca-file=$(manifest_flag kube-apiserver etcd-cafile)" "cert-file=$(manifest_flag kube-apiserver etcd-certfile)" \
+    "key-file=$(manifest_flag kube-apiserver etcd-keyfile)" \
+    "controller-manager-url=$(health_url kube-controller-manager 10257)" \
+    "scheduler-url=$(health_url kube-scheduler 10259)"
   served_certificates | sed 's/^/served=/'
   (identity=/etc/kubernetes/admin.conf api_get "$api_url/version" -f) >/dev/null 2>&1 || return 0
-  echo "members=$(node_addresses --request-timeout 5s | awk -v own="$node_name" '$1 != own && NR <= 65 { print $2 }' | xargs)"
+  echo "members=$(node_addresses --request-timeout 5s |
+    awk -v own="$node_name" '$1 != own && NR <= 65 { print $2 }' | xargs)"
 }
 
 # OPTION… Prints "NAME ADDRESS…" for each node.
-node_addresses() { kube get nodes "$@" -o 'jsonpath={range .items[*]}{.metadata.name} {.status.addresses[?(@.type=="InternalIP")].address}{"\n"}{end}'; }
+node_addresses() {
+  kube get nodes "$@" \
+    -o 'jsonpath={range .items[*]}{.metadata.name} {.status.addresses[?(@.type=="InternalIP")].address}{"\n"}{end}'
+}
 
 # The files tell all of this, so a node whose kubelet does not start is found too.
 kubeadm_facts() (
-  [ -e /var/lib/kubelet/kubeadm-flags.env ] && [ -e /etc/kubernetes/kubelet.conf ] && program=$(command -v kubelet) || exit 0
+  [ -e /var/lib/kubelet/kubeadm-flags.env ] && [ -e /etc/kubernetes/kubelet.conf ] &&
+    program=$(command -v kubelet) || exit 0
   for tool in curl openssl; do have "$tool" || echo "missing=$tool"; done
   options=$(yaml_flatten </var/lib/kubelet/config.yaml)
-  pki=${pki:-$(dirname "$(echo "$options" | value_of authentication.x509.clientCAFile | grep . || echo /etc/kubernetes/pki/ca.crt)")}
+  pki=${pki:-$(dirname "$(echo "$options" | value_of authentication.x509.clientCAFile | grep . ||
+    echo /etc/kubernetes/pki/ca.crt)")}
   node_name=$(read_certificate /etc/kubernetes/kubelet.conf -subject | sed -n 's/.*system:node:\([^,/ ]*\).*/\1/p')
   server=$(kubeconfig_field /etc/kubernetes/kubelet.conf server)
   origin=$(program_origin "$program")
-  printf '%s\n' unit=kubelet "program=$program" "installed-by=${origin%% *}" "pki=$pki" "node-name=$node_name" "kubelet-server=$server" \
-    "kubelet-port=$(echo "$options" | value_of healthzPort)" \
+  printf '%s\n' unit=kubelet "program=$program" "installed-by=${origin%% *}" "pki=$pki" "node-name=$node_name" \
+    "kubelet-server=$server" "kubelet-port=$(echo "$options" | value_of healthzPort)" \
     "packages=$(for name in kubelet kubeadm kubectl; do package_of "$(command -v "$name")" 2>/dev/null; done | xargs)"
   for file in /etc/kubernetes/*.y*ml; do
     awk '/^---/ { if (wanted) exit; text = "" } { text = text $0 "\n" } /^kind: *UpgradeConfiguration/ { wanted = 1 } END { if (wanted) print text }' "$file"
@@ -168,16 +200,19 @@ kubeadm_facts() (
     control_plane_facts
   else
     printf '%s\n' kind=worker "api-url=$server" \
-      "members=$(api_get "$server/api/v1/namespaces/default/endpoints/kubernetes" | json_flatten | sed -n 's/^subsets.*\.ip=//p' | xargs)"
+      "members=$(api_get "$server/api/v1/namespaces/default/endpoints/kubernetes" | json_flatten |
+        sed -n 's/^subsets.*\.ip=//p' | xargs)"
   fi
 )
 
 # Prints NAME=ok or NAME=REASON for each component, and then looks for the most common cause of a failure.
 component_health() (
-  ask() { printf '%s=%s\n' "$1" "$(
-    shift
-    "$@" 2>&1 | grep -v '^\[+\]' | head -n 1
-  )"; }
+  ask() {
+    printf '%s=%s\n' "$1" "$(
+      shift
+      "$@" 2>&1 | grep -v '^\[+\]' | head -n 1
+    )"
+  }
   lines=$(
     [ "$kubelet_port" = 0 ] || ask kubelet curl -q -sS -m 2 --noproxy '*' "http://127.0.0.1:$kubelet_port/healthz" &
     if is_control_plane; then # the last two sign their own certificates; naming a CA only saves loading all others
@@ -192,7 +227,8 @@ component_health() (
 )
 
 status_and_members() {
-  reply=$(etcd_http /v3/cluster/member/list -f --fail-early -d '{}' -w , --url "$endpoint/v3/maintenance/status") && printf '[%s]\n' "${reply%,}"
+  reply=$(etcd_http /v3/cluster/member/list -f --fail-early -d '{}' -w , --url "$endpoint/v3/maintenance/status") &&
+    printf '[%s]\n' "${reply%,}"
 }
 
 # VERSION
@@ -226,12 +262,14 @@ probe_api() (
 
 # OPTION…
 evict_pods() {
-  kube drain "$node_name" --ignore-daemonsets --force="$unmanaged_too" --delete-emptydir-data="$local_data_too" --grace-period "${grace_seconds:--1}" "$@"
+  kube drain "$node_name" --ignore-daemonsets --force="$unmanaged_too" --delete-emptydir-data="$local_data_too" \
+    --grace-period "${grace_seconds:--1}" "$@"
 }
 
 # Prints "NAMESPACE NAME ALLOWED MISSING SELECTOR" for each disruption budget.
 budgets() {
-  observe_list kube get poddisruptionbudgets -A -o go-template='{{range .items}}{{if .spec.selector}}{{.metadata.namespace}} {{.metadata.name}} {{
+  observe_list kube get poddisruptionbudgets -A \
+    -o go-template='{{range .items}}{{if .spec.selector}}{{.metadata.namespace}} {{.metadata.name}} {{
     .status.disruptionsAllowed}} {{lt .status.currentHealthy .status.expectedPods}} !quorate/none{{range $key, $value := .spec.selector.matchLabels}},{{
     $key}}={{$value}}{{end}}{{range .spec.selector.matchExpressions}},{{if eq .operator "DoesNotExist"}}!{{end}}{{.key}}{{if .values}} {{
     if eq .operator "NotIn"}}not{{end}}in ({{range $at, $value := .values}}{{if $at}},{{end}}{{$value}}{{end}}){{end}}{{end}}{{"\n"}}{{end}}{{end}}'
@@ -240,16 +278,19 @@ budgets() {
 # NODE-SELECTOR TOLERATED-KEYS. Affinities and resources are left to the scheduler.
 has_other_node() {
   observe_list kube get nodes -l "$1" -o go-template='{{range .items}}{{.metadata.name}}{{range .spec.taints}}{{
-    if ne .effect "PreferNoSchedule"}} {{.key}}{{end}}{{end}}{{"\n"}}{{end}}' | awk -v own="$node_name" -v tolerated=" $2 " '
+    if ne .effect "PreferNoSchedule"}} {{.key}}{{end}}{{end}}{{"\n"}}{{end}}' |
+    awk -v own="$node_name" -v tolerated=" $2 " '
     $1 != own { for (n = 2; n <= NF; n++) if (!index(tolerated, " " $n " ") && !index(tolerated, " * ")) next; found = 1 } END { exit !found }'
 }
 
 # A dry run evicts each pod by itself, so it misses a budget that waits for a pod which no other node can take.
 blocking_budgets() {
   budgets | while read -r namespace name allowed _ selector; do
-    pods=$(observe_list kube get pods -n "$namespace" -l "$selector" --field-selector "spec.nodeName=$node_name,status.phase=Running" -o go-template='{{
+    pods=$(observe_list kube get pods -n "$namespace" -l "$selector" \
+      --field-selector "spec.nodeName=$node_name,status.phase=Running" -o go-template='{{
       range .items}}{{range .metadata.ownerReferences}}{{.kind}}{{else}}-{{end}} !quorate/none{{range $key, $value := .spec.nodeSelector}},{{$key}}={{
-      $value}}{{end}}{{range .spec.tolerations}} {{or .key "*"}}{{end}}{{"\n"}}{{end}}' | grep -v '^DaemonSet \|^Node ') || continue
+      $value}}{{end}}{{range .spec.tolerations}} {{or .key "*"}}{{end}}{{"\n"}}{{end}}' |
+      grep -v '^DaemonSet \|^Node ') || continue
     if [ "$allowed" = 0 ]; then
       [ -z "$refused" ] || echo "$namespace/$name allows no disruption"
     elif [ "$(echo "$pods" | wc -l)" -gt "$allowed" ] && ! echo "$pods" | {
@@ -267,8 +308,10 @@ check_drain() (
   refused=$(evict_pods --dry-run=server --timeout "${patience_seconds}s" 2>&1) && refused=''
   unmanaged=$(echo "$refused" | sed -n 's/^cannot delete .*--force to override): //p' | joined)
   with_data=$(echo "$refused" | sed -n 's/^cannot delete .*emptydir-data to override): //p' | joined)
-  [ -z "$unmanaged" ] || echo "Nothing would recreate these pods: $unmanaged. To delete them, set unmanaged-too to true."
-  [ -z "$with_data" ] || echo "These pods would lose their emptyDir data: $with_data. To accept that, set local-data-too to true."
+  [ -z "$unmanaged" ] ||
+    echo "Nothing would recreate these pods: $unmanaged. To delete them, set unmanaged-too to true."
+  [ -z "$with_data" ] ||
+    echo "These pods would lose their emptyDir data: $with_data. To accept that, set local-data-too to true."
   blocking=$(blocking_budgets | joined)
   [ -z "$blocking" ] || die "A disruption budget blocks the drain: $blocking."
   [ -z "$unmanaged$with_data" ] || exit 1
@@ -288,14 +331,24 @@ drain_for_work() {
 }
 
 # UNSCHEDULABLE ANNOTATION, as JSON
-set_cordon() { kube patch node "$node_name" -p "{\"spec\": {\"unschedulable\": $1}, \"metadata\": {\"annotations\": {\"quorate/cordoned\": $2}}}"; }
+set_cordon() {
+  kube patch node "$node_name" \
+    -p "{\"spec\": {\"unschedulable\": $1}, \"metadata\": {\"annotations\": {\"quorate/cordoned\": $2}}}"
+}
 
 end_drain() {
   marked=$(kube get node "$node_name" -o 'jsonpath={.metadata.annotations.quorate/cordoned}')
-  if [ -n "$marked" ]; then set_cordon false null; else echo "Quorate has not cordoned $node_name, and leaves it as it is."; fi
+  if [ -n "$marked" ]; then
+    set_cordon false null
+  else
+    echo "Quorate has not cordoned $node_name, and leaves it as it is."
+  fi
 }
 
-budgets_have_recovered() { budgets | awk '$3 == 0 && $4 == "true" { print "The budget " $1 "/" $2 " still lacks pods."; lacks = 1 } END { exit lacks }'; }
+budgets_have_recovered() {
+  budgets |
+    awk '$3 == 0 && $4 == "true" { print "The budget " $1 "/" $2 " still lacks pods."; lacks = 1 } END { exit lacks }'
+}
 
 # ---- what an upgrade would meet
 
@@ -310,7 +363,8 @@ LINES
 )
 
 runtime_socket() {
-  cat /var/lib/kubelet/kubeadm-flags.env /var/lib/kubelet/config.yaml | sed -n 's|.*container-*[rR]untime-*[eE]ndpoint[=: "]*\(unix:[^" ]*\).*|\1|p' |
+  cat /var/lib/kubelet/kubeadm-flags.env /var/lib/kubelet/config.yaml |
+    sed -n 's|.*container-*[rR]untime-*[eE]ndpoint[=: "]*\(unix:[^" ]*\).*|\1|p' |
     grep -m 1 . || echo unix:///var/run/containerd/containerd.sock
 }
 
@@ -320,7 +374,8 @@ node_configuration() (
   address=$(! is_control_plane || addresses_of "$api_url")
   printf '%s\n' "$cluster" | sed "s/^kubernetesVersion:.*/kubernetesVersion: v$1/"
   printf '%s\n' --- "$(printf '%s\n' "$cluster" | grep ^apiVersion:)" 'kind: InitConfiguration' \
-    "nodeRegistration: {name: \"$node_name\", criSocket: \"$(runtime_socket)\"}" ${patches:+"patches: {directory: \"$patches\"}"} \
+    "nodeRegistration: {name: \"$node_name\", criSocket: \"$(runtime_socket)\"}" \
+    ${patches:+"patches: {directory: \"$patches\"}"} \
     "localAPIEndpoint: {advertiseAddress: \"${address:-192.0.2.1}\"${address:+, bindPort: ${api_url##*:}}}"
 )
 
@@ -331,22 +386,29 @@ generated_manifests() (
   made=$(printf '%s\n' "$configuration" | with_manifest_proxy isolated sh -ec 'cat >config
     mount -t tmpfs tmpfs /etc/kubernetes/manifests
     for phase in "control-plane all" "etcd local"; do "$0" init phase $phase --config config >log 2>&1 || { grep -v "^To see the stack" log | tail -n 2 >&2; exit 1; }; done
-    cd /etc/kubernetes/manifests && for file in *.yaml; do echo "${file%.yaml}:"; sed "s/^/  /" "$file"; done' "$program") || exit
+    cd /etc/kubernetes/manifests && for file in *.yaml; do echo "${file%.yaml}:"; sed "s/^/  /" "$file"; done' \
+    "$program") || exit
   printf '%s\n' "$made" | yaml_flatten
 )
 
 present_manifests() (
-  for name in $(static_pods); do observe cat "/etc/kubernetes/manifests/$name.yaml" | yaml_flatten | sed "s/^/$name./"; done
+  for name in $(static_pods); do
+    observe cat "/etc/kubernetes/manifests/$name.yaml" | yaml_flatten | sed "s/^/$name./"
+  done
 )
 
 # KEPT PRESENT. Prints the lines of the second that the first lacks, whatever their place in a list.
 lines_lost() {
-  printf '%s\n' "$1" = "$2" | awk '$0 == "=" { second = 1; next } { at = index($0, "="); key = substr($0, 1, at - 1) "."; gsub(/\.[0-9]+\./, ".", key)
+  printf '%s\n' "$1" = "$2" |
+    awk '$0 == "=" { second = 1; next } { at = index($0, "="); key = substr($0, 1, at - 1) "."; gsub(/\.[0-9]+\./, ".", key)
     line = substr(key, 1, length(key) - 1) substr($0, at) } !second { kept[line] } second && at && !(line in kept) { print line }'
 }
 
 # Values may be secret, so this prints only the names of flags and fields.
-changed_names() { sed -E 's/\.spec\.containers\.(command|args)=/ /; s/\.spec\.(containers\.)?/ /; s/(\.name|[pP]ath)=/\1 /; s/=.*//' | joined | cut -c 1-350; }
+changed_names() {
+  sed -E 's/\.spec\.containers\.(command|args)=/ /; s/\.spec\.(containers\.)?/ /; s/(\.name|[pP]ath)=/\1 /; s/=.*//' |
+    joined | cut -c 1-350
+}
 
 check_manifests() (
   is_control_plane || not_applicable
@@ -355,7 +417,8 @@ check_manifests() (
   present=$(present_manifests) && made=$(generated_manifests) || exit
   # These differ between init and join, or between the releases of kubeadm.
   usual='\.image=|=--initial-cluster|\.creationTimestamp='
-  [ "$(minor_of "$("$program" version -o short)")" = "$(minor_of "$(echo "$present" | sed -n 's/^kube-scheduler.spec.containers.0.image=.*:v//p')")" ] ||
+  [ "$(minor_of "$("$program" version -o short)")" = \
+    "$(minor_of "$(echo "$present" | sed -n 's/^kube-scheduler.spec.containers.0.image=.*:v//p')")" ] ||
     usual="$usual|Probe\.httpGet\.|^etcd.*=--((experimental-)?(initial-corrupt-check|watch-progress)|feature-gates=InitialCorruptCheck=true\$)"
   lost=$(lines_lost "$made" "$present" | grep -vE "$usual" | changed_names)
   [ -z "$lost" ] || die "kubeadm would overwrite these settings in /etc/kubernetes/manifests: $lost."
@@ -377,7 +440,8 @@ check_kubelet_settings() (
     )
   done
   lost=$(lines_lost "$shared" "$(observe cat /var/lib/kubelet/config.yaml | yaml_flatten)" |
-    grep -vE '=(0s)?$|^logging.*=0$|^containerRuntimeEndpoint=|^resolvConf=/run/systemd/resolve/resolv.conf$' | changed_names)
+    grep -vE '=(0s)?$|^logging.*=0$|^containerRuntimeEndpoint=|^resolvConf=/run/systemd/resolve/resolv.conf$' |
+    changed_names)
   [ -z "$lost" ] || die "kubeadm would overwrite these settings in /var/lib/kubelet/config.yaml: $lost."
 )
 
@@ -386,16 +450,19 @@ check_manifest_copies() (
   for file in /etc/kubernetes/manifests/*; do
     [ ! -f "$file" ] || flatten_file "$file" |
       file=$file awk -F = '{ is[$1] = $2 } END { if ("metadata.name" in is) print is["metadata.namespace"] "/" is["metadata.name"], ENVIRON["file"] }'
-  done | awk '{ pod = $1; sub(/[^ ]* /, "") } pod in first { print first[pod] " and " $0 " both define the pod " pod "."; twice = 1 } { first[pod] = $0 } END { exit twice }'
+  done |
+    awk '{ pod = $1; sub(/[^ ]* /, "") } pod in first { print first[pod] " and " $0 " both define the pod " pod "."; twice = 1 } { first[pod] = $0 } END { exit twice }'
 )
 
 check_removed_apis() (
   is_control_plane || not_applicable
   server=$(observe own_api) # each API server has its own record, so the balancer will not do
-  used=$(observe kube --server "$server" get --raw /metrics | awk -F '"' -v minor="$(minor_of "$target_version")" '/^apiserver_requested_deprecated_apis[{].* 1$/ {
+  used=$(observe kube --server "$server" get --raw /metrics |
+    awk -F '"' -v minor="$(minor_of "$target_version")" '/^apiserver_requested_deprecated_apis[{].* 1$/ {
     for (n = 1; n < NF; n += 2) { name = $n; gsub(/.*[{,]|=/, "", name); is[name] = $(n + 1) }
     if (split(is["removed_release"], part, ".") && part[2] <= minor + 0) print is["group"] "/" is["version"], is["resource"] }' | joined)
-  [ -z "$used" ] || die "Since this API server started, clients have used APIs that Kubernetes $target_version no longer has: $used."
+  [ -z "$used" ] ||
+    die "Since this API server started, clients have used APIs that Kubernetes $target_version no longer has: $used."
 )
 
 # COMMAND… Runs it with $program set to the downloaded kubeadm.
@@ -410,7 +477,8 @@ with_next_kubeadm() (
 
 # COMMAND… kubeadm is installed before the kubelet, so its packages have a folder of their own.
 for_kubeadm() (
-  QUORATE_DIR=$QUORATE_DIR/kubeadm planned_updates=$(printf '%s\n' "${planned_updates-}" | grep -E '^(kubeadm|cri-tools) ' || true)
+  QUORATE_DIR=$QUORATE_DIR/kubeadm \
+    planned_updates=$(printf '%s\n' "${planned_updates-}" | grep -E '^(kubeadm|cri-tools) ' || true)
   "$@"
 )
 
@@ -446,7 +514,8 @@ check_etcd_step() (
     1:*) not_verified "Quorate does not know etcd's rules for an upgrade from $now." ;;
     *) die "kubeadm would take etcd from $now to $next, but etcd cannot skip a minor version." ;;
   esac
-  printf '%s\n' "$least" "$now" | sort -CV || die "kubeadm would take etcd from $now to $next, which is safe only from $least on."
+  printf '%s\n' "$least" "$now" | sort -CV ||
+    die "kubeadm would take etcd from $now to $next, which is safe only from $least on."
 )
 
 # The kubelet has no dry run. It validates everything before it starts, and an invalid value keeps it from
@@ -454,13 +523,18 @@ check_etcd_step() (
 try_kubelet() (
   flags=$(unit_command "$(unit_environment)" | sed 1d)
   # From 1.35 on, kubeadm removes this flag from its own file.
-  ! grep -q pod-infra-container-image /var/lib/kubelet/kubeadm-flags.env || flags=$(printf '%s\n' "$flags" | grep -v pod-infra-container-image)
-  said=$(printf '%s\n' "$flags" --max-pods=-1 --container-runtime-endpoint=unix:///nonexistent | timeout 30 xargs -d '\n' "$program" 2>&1) || true
-  said=$(printf '%s\n' "$said" | grep -m 1 'command failed' | sed 's/.*"command failed" err="//; s/, path: .*//; s/"$//')
+  ! grep -q pod-infra-container-image /var/lib/kubelet/kubeadm-flags.env ||
+    flags=$(printf '%s\n' "$flags" | grep -v pod-infra-container-image)
+  said=$(printf '%s\n' "$flags" --max-pods=-1 --container-runtime-endpoint=unix:///nonexistent |
+    timeout 30 xargs -d '\n' "$program" 2>&1) || true
+  said=$(printf '%s\n' "$said" | grep -m 1 'command failed' |
+    sed 's/.*"command failed" err="//; s/, path: .*//; s/"$//')
   case $said in
     *'configuration, error: invalid configuration: maxPods'*) ;;
     '') fail_unknown "The kubelet gave no verdict on its configuration." ;;
-    *) die "The kubelet rejects its configuration: $(printf '%s\n' "$said" | sed 's/invalid configuration: maxPods[^],]*//' | cut -c 1-300)" ;;
+    *)
+      die "The kubelet rejects its configuration: $(printf '%s\n' "$said" | sed 's/invalid configuration: maxPods[^],]*//' | cut -c 1-300)"
+      ;;
   esac
 )
 
@@ -473,22 +547,27 @@ check_runtime_record() (
   else
     record="the annotation $key" socket=$(observe own_node | sed -n "s|.*\"$key\":\"\([^\"]*\).*|\1|p")
   fi
-  [ -S "${socket#unix://}" ] || die "kubeadm would not find the container runtime: $record names ${socket:-no socket}, but the kubelet uses $(runtime_socket)."
+  [ -S "${socket#unix://}" ] ||
+    die "kubeadm would not find the container runtime: $record names ${socket:-no socket}, but the kubelet uses $(runtime_socket)."
 )
 
 check_platform() (
   minor=$(minor_of "$target_version")
-  [ "$minor" -lt 35 ] || [ "$(observe stat -fc %T /sys/fs/cgroup)" = cgroup2fs ] || grep -q '^failCgroupV1: *false' /var/lib/kubelet/config.yaml ||
+  [ "$minor" -lt 35 ] || [ "$(observe stat -fc %T /sys/fs/cgroup)" = cgroup2fs ] ||
+    grep -q '^failCgroupV1: *false' /var/lib/kubelet/config.yaml ||
     die "This host uses cgroup v1, on which a kubelet from 1.35 on does not start."
-  [ "$minor" -lt 38 ] || ! observe own_node | grep -q '"containerd://1\.' || die "Kubernetes $target_version needs containerd 2."
+  [ "$minor" -lt 38 ] || ! observe own_node | grep -q '"containerd://1\.' ||
+    die "Kubernetes $target_version needs containerd 2."
 )
 
 # This covers the nodes that are not connected too.
 check_skew() (
   is_control_plane || not_applicable
   minors_max=3
-  behind=$(observe kube get nodes -o 'jsonpath={range .items[*]}{.status.nodeInfo.kubeletVersion} {.metadata.name}{"\n"}{end}' |
-    awk -v least=$(($(minor_of "$target_version") - minors_max)) 'split($1, part, ".") && part[2] < least { print $2 " (" $1 ")" }' | joined)
+  behind=$(observe kube get nodes \
+    -o 'jsonpath={range .items[*]}{.status.nodeInfo.kubeletVersion} {.metadata.name}{"\n"}{end}' |
+    awk -v least=$(($(minor_of "$target_version") - minors_max)) \
+      'split($1, part, ".") && part[2] < least { print $2 " (" $1 ")" }' | joined)
   [ -z "$behind" ] || die "These kubelets would be more than $minors_max minor versions behind the API server: $behind."
 )
 
@@ -498,14 +577,17 @@ check_endpoint() (
   [ "$(echo "$planes" | wc -l)" -gt 1 ] || not_applicable
   plane_at() {
     addresses=$(addresses_of "$1")
-    [ "$(echo "$addresses" | wc -l)" -gt 1 ] || echo "$planes" | awk -v address="$addresses" '{ for (n = 2; n <= NF; n++) if ($n == address) print $1 }'
+    [ "$(echo "$addresses" | wc -l)" -gt 1 ] ||
+      echo "$planes" | awk -v address="$addresses" '{ for (n = 2; n <= NF; n++) if ($n == address) print $1 }'
   }
   owner=$(plane_at "$kubelet_server")
-  [ "${owner:-$node_name}" = "$node_name" ] || die "The kubelet of $node_name uses only $owner ($kubelet_server), and is cut off while that restarts."
+  [ "${owner:-$node_name}" = "$node_name" ] ||
+    die "The kubelet of $node_name uses only $owner ($kubelet_server), and is cut off while that restarts."
   is_control_plane || exit 0
   for url in "$(cluster_setting controlPlaneEndpoint)" "$(kubeconfig_field /etc/kubernetes/admin.conf server)"; do
     owner=$(plane_at "$url")
-    [ -z "$owner" ] || [ "$owner:${url%%:*}" = "$node_name:https" ] || die "The endpoint $url is the address of $owner alone, so clients lose the API while it restarts."
+    [ -z "$owner" ] || [ "$owner:${url%%:*}" = "$node_name:https" ] ||
+      die "The endpoint $url is the address of $owner alone, so clients lose the API while it restarts."
   done
 )
 
@@ -514,14 +596,17 @@ check_endpoint() (
 check_test_job() (
   is_control_plane || not_applicable
   case ,$ignore_preflight_errors, in *,CreateJob,* | *,all,*) not_applicable ;; esac
-  said=$(kube -n kube-system run upgrade-health-check --dry-run=server --restart Never --image "$(cluster_setting imageRepository)/pause" \
+  said=$(kube -n kube-system run upgrade-health-check --dry-run=server --restart Never \
+    --image "$(cluster_setting imageRepository)/pause" \
     --overrides '{"spec": {"securityContext": {"runAsUser": 999, "runAsGroup": 999, "runAsNonRoot": true}}}' 2>&1) ||
     die "The pod of kubeadm's test Job would be refused: $said"
   [ -n "$said" ] || fail_unknown "kubectl gave no verdict on the pod of kubeadm's test Job."
 )
 
 external_authorities() (
-  for file in "$pki/ca" "$pki/front-proxy-ca" $([ "$etcd_place" != pod ] || echo "$pki/etcd/ca"); do [ -e "$file.key" ] || echo "$file.key"; done | joined
+  for file in "$pki/ca" "$pki/front-proxy-ca" $([ "$etcd_place" != pod ] || echo "$pki/etcd/ca"); do
+    [ -e "$file.key" ] || echo "$file.key"
+  done | joined
 )
 
 # ---- upgrading
@@ -530,25 +615,31 @@ external_authorities() (
 save_configuration() (
   umask 077
   copy=$QUORATE_DIR/kubeadm-before-$1.tar
-  tar -cf "$copy.part" --exclude etc/kubernetes/./tmp -C / etc/kubernetes/. "${pki#/}/." $(cd / && ls -d var/lib/kubelet/*.* var/lib/kubelet/pki) &&
+  tar -cf "$copy.part" --exclude etc/kubernetes/./tmp -C / etc/kubernetes/. "${pki#/}/." \
+    $(cd / && ls -d var/lib/kubelet/*.* var/lib/kubelet/pki) &&
     sync "$copy.part" && mv "$copy.part" "$copy" && echo "Saved in $copy"
 )
 
 # Once kubeadm has been upgraded, the earlier copy is the one that leads back.
 save_before_upgrade() {
-  [ -e "$QUORATE_DIR/kubeadm-before-$target_version.tar" ] && [ "$(kubeadm version -o short)" = "v$target_version" ] || save_configuration "$target_version"
+  [ -e "$QUORATE_DIR/kubeadm-before-$target_version.tar" ] && [ "$(kubeadm version -o short)" = "v$target_version" ] ||
+    save_configuration "$target_version"
 }
 
-has_image() { { crictl -r "$(runtime_socket)" inspecti "$1" || ctr -n k8s.io images ls -q | grep -xF "$1"; } >/dev/null 2>&1; }
+has_image() {
+  { crictl -r "$(runtime_socket)" inspecti "$1" || ctr -n k8s.io images ls -q | grep -xF "$1"; } >/dev/null 2>&1
+}
 
 # Without a registry, the images may have been imported.
 pull_images() (
   wanted=$(kubeadm_images list | grep .) || die "The new kubeadm did not list its images."
   is_control_plane || wanted=$(echo "$wanted" | grep -E '/(pause|kube-proxy|coredns):')
-  for image in $wanted; do has_image "$image" || {
-    kubeadm_images pull
-    exit
-  }; done
+  for image in $wanted; do
+    has_image "$image" || {
+      kubeadm_images pull
+      exit
+    }
+  done
   echo "The images are on this host."
 )
 
@@ -559,24 +650,31 @@ try_images() (
   kube -n kube-system delete pod "$pod" --ignore-not-found --now
   trap 'kube -n kube-system delete pod "$pod" --now --wait=false >/dev/null' EXIT
   {
-    printf '%s\n' 'apiVersion: v1' 'kind: Pod' "metadata: {name: $pod}" spec: "  nodeName: \"$node_name\"" '  restartPolicy: Never' '  hostNetwork: true' \
-      '  automountServiceAccountToken: false' '  tolerations: [{operator: Exists}]' '  containers:'
+    printf '%s\n' 'apiVersion: v1' 'kind: Pod' "metadata: {name: $pod}" spec: "  nodeName: \"$node_name\"" \
+      '  restartPolicy: Never' '  hostNetwork: true' '  automountServiceAccountToken: false' \
+      '  tolerations: [{operator: Exists}]' '  containers:'
     for name in $(static_pods); do
-      printf '%s\n' "  - name: $name" "    image: $(printf '%s\n' "$made" | value_of "$name.spec.containers.0.image")" '    command:'
+      printf '%s\n' "  - name: $name" \
+        "    image: $(printf '%s\n' "$made" | value_of "$name.spec.containers.0.image")" '    command:'
       printf '%s\n' "$made" | sed -n "s/'/''/g; s/^$name\.spec\.containers\.0\.command\.[0-9]*=\(.*\)/    - '\1'/p"
       echo '    - --version'
     done
   } | kube -n kube-system create --validate=false -f - || exit
-  has_ended() { kube -n kube-system get pod "$pod" -o 'jsonpath={.status.phase} {..waiting.message}' | awk '{ print "The trial pod is " $0 } END { exit !/^(Succeeded|Failed)/ }'; }
+  has_ended() {
+    kube -n kube-system get pod "$pod" -o 'jsonpath={.status.phase} {..waiting.message}' |
+      awk '{ print "The trial pod is " $0 } END { exit !/^(Succeeded|Failed)/ }'
+  }
   eventually "$patience_seconds" has_ended || exit
   [ "$(kube -n kube-system get pod "$pod" -o 'jsonpath={.status.phase}')" != Succeeded ] || exit 0
-  name=$(kube -n kube-system get pod "$pod" -o 'jsonpath={.status.containerStatuses[?(@.state.terminated.exitCode!=0)].name}' | cut -d ' ' -f 1)
+  name=$(kube -n kube-system get pod "$pod" \
+    -o 'jsonpath={.status.containerStatuses[?(@.state.terminated.exitCode!=0)].name}' | cut -d ' ' -f 1)
   die "Error: the new $name rejects its flags: $(kube -n kube-system logs "$pod" -c "$name" | grep -iE -m 1 '^error|^E[0-9]|not defined|invalid'). Correct them in the ConfigMap kubeadm-config and in the manifests."
 )
 
 # Prints ID=CLIENT-URL for each other voter.
 other_members() (
-  own=$(etcd_field header.member_id) && lines=$(etcd_members | etcd_member_lines) || die "etcd did not list its members."
+  own=$(etcd_field header.member_id) && lines=$(etcd_members | etcd_member_lines) ||
+    die "etcd did not list its members."
   printf '%s\n' "$lines" | awk -v own="$own" '$2 == "voter" && $1 "" != own { print $1 "=" $4 }'
 )
 
@@ -599,7 +697,8 @@ move_leader() (
     exit
   }
   others=$(other_members) && members_are_healthy $others || exit
-  etcd_change maintenance/transfer-leadership "{\"targetID\": \"${others%%=*}\"}" move-leader "$(printf %x "${others%%=*}")"
+  etcd_change maintenance/transfer-leadership "{\"targetID\": \"${others%%=*}\"}" \
+    move-leader "$(printf %x "${others%%=*}")"
 )
 
 # COMPONENT. The kubelet starts it again. Deleting its pod would restart nothing, and a manifest that is moved away
@@ -647,7 +746,8 @@ while_quorum_is_safe() (
 # kubeadm moves a manifest away before it writes the new one, and syncs neither.
 restore_lost_manifests() (
   for name in $(static_pods); do
-    [ -s "/etc/kubernetes/manifests/$name.yaml" ] || tar -xvf "$QUORATE_DIR/kubeadm-before-$target_version.tar" -C / "etc/kubernetes/./manifests/$name.yaml" || exit
+    [ -s "/etc/kubernetes/manifests/$name.yaml" ] ||
+      tar -xvf "$QUORATE_DIR/kubeadm-before-$target_version.tar" -C / "etc/kubernetes/./manifests/$name.yaml" || exit
   done
 )
 
@@ -658,17 +758,22 @@ node_is_ready() { kube wait --for condition=Ready --timeout 5s "node/$node_name"
 # Its errors are repeated at the end, where the run looks for the cause.
 run_kubeadm() (
   ignored=$ignore_preflight_errors
-  [ "$(cluster_setting dns.disabled)" != true ] || ignored=${ignored:+$ignored,}CoreDNSUnsupportedPlugins,CoreDNSMigration
+  [ "$(cluster_setting dns.disabled)" != true ] ||
+    ignored=${ignored:+$ignored,}CoreDNSUnsupportedPlugins,CoreDNSMigration
   [ "$ignore_preflight_errors" != all ] || ignored=all
-  { with_manifest_proxy "$@" ${ignored:+--ignore-preflight-errors "$ignored"} 2>&1 && echo "kubeadm has finished."; } | {
-    errors=''
-    while read -r line; do
-      case $line in 'To see the stack trace'* | *'[0;37m'*) continue ;; '[ERROR '* | [Ee]rror*) errors="$errors$line " ;; esac
-      printf '%s\n' "$line"
-      last=$line
-    done
-    [ "${last-}" = "kubeadm has finished." ] || die "${errors:-${last-}}"
-  }
+  { with_manifest_proxy "$@" ${ignored:+--ignore-preflight-errors "$ignored"} 2>&1 && echo "kubeadm has finished."; } |
+    {
+      errors=''
+      while read -r line; do
+        case $line in
+          'To see the stack trace'* | *'[0;37m'*) continue ;;
+          '[ERROR '* | [Ee]rror*) errors="$errors$line " ;;
+        esac
+        printf '%s\n' "$line"
+        last=$line
+      done
+      [ "${last-}" = "kubeadm has finished." ] || die "${errors:-${last-}}"
+    }
 )
 
 # They include a test Job, so they cannot run while planning. Before 1.32, only "upgrade plan" runs them by themselves.
@@ -703,7 +808,8 @@ install_kubelet() { for_kubelet updates_install && etcd_can_stop; }
 
 # A kubelet must not be newer than any API server that it reaches.
 api_servers_are_upgraded() (
-  images=$(observe kube -n kube-system get pods -l component=kube-apiserver -o 'jsonpath={range .items[*]}{.spec.nodeName} {.spec.containers[0].image}{"\n"}{end}')
+  images=$(observe kube -n kube-system get pods -l component=kube-apiserver \
+    -o 'jsonpath={range .items[*]}{.spec.nodeName} {.spec.containers[0].image}{"\n"}{end}')
   behind=$(echo "$images" | grep -v ":v$target_version\$" | cut -d ' ' -f 1 | joined)
   [ -z "$behind" ] || die "The API server is not yet on $target_version on: $behind."
 )
@@ -733,7 +839,8 @@ renew_and_restart() (
 # The controller manager and the scheduler present theirs as clients, and read them only when they start.
 prove_certificates() (
   served_certificates | while read -r file url; do
-    shown=$(timeout 5 openssl s_client -connect "${url#*//}" </dev/null 2>/dev/null | openssl x509 -noout -fingerprint -sha256 2>/dev/null) || true
+    shown=$(timeout 5 openssl s_client -connect "${url#*//}" </dev/null 2>/dev/null |
+      openssl x509 -noout -fingerprint -sha256 2>/dev/null) || true
     [ "$shown" = "$(read_certificate "$file" -fingerprint -sha256)" ] || die "$url does not serve $file."
     echo "$url serves $file, valid until $(read_certificate "$file" -enddate | cut -d = -f 2)."
   done || exit
@@ -747,8 +854,10 @@ prove_certificates() (
 # A kubelet renews its own certificate only while that is valid.
 renew_kubelet_certificate() (
   umask 077
-  made=$(printf '%s\n' "$configuration" | kubeadm kubeconfig user --config /dev/stdin --org system:nodes --client-name "system:node:$node_name") || exit
-  pem=/var/lib/kubelet/pki/kubelet-client-$(date -u +%Y-%m-%d-%H-%M-%S).pem current=/var/lib/kubelet/pki/kubelet-client-current.pem
+  made=$(printf '%s\n' "$configuration" |
+    kubeadm kubeconfig user --config /dev/stdin --org system:nodes --client-name "system:node:$node_name") || exit
+  pem=/var/lib/kubelet/pki/kubelet-client-$(date -u +%Y-%m-%d-%H-%M-%S).pem \
+  current=/var/lib/kubelet/pki/kubelet-client-current.pem
   for part in certificate key; do printf '%s\n' "$made" | sed -n "s/.*client-$part-data: //p" | base64 -d; done >"$pem"
   ln -sf "$pem" "$current"
   sed -Ei "s#^( *client-(certificate|key))(-data)?:.*#\1: $current#" /etc/kubernetes/kubelet.conf

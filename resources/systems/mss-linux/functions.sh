@@ -6,7 +6,8 @@ mss_is_installed() { [ -e /opt/opentext/csp/bin/env.sh ]; }
 # ARG… Asks this node's API server with the product's own kubectl.
 mss_kubectl() (
   mss_is_installed || die "MSS is not installed on this host."
-  cd /opt/opentext/csp/bin && timeout 6 bash -c 'arguments=("$@"); set --; . ./env.sh >/dev/null; kubectl "${arguments[@]}"' bash "$@"
+  cd /opt/opentext/csp/bin &&
+    timeout 6 bash -c 'arguments=("$@"); set --; . ./env.sh >/dev/null; kubectl "${arguments[@]}"' bash "$@"
 )
 api_get() { mss_kubectl get --raw "$1"; }
 
@@ -24,8 +25,9 @@ mss_installer() {
 mss_remove_installer() { rm -rf /opt/opentext/quorate-installer; }
 
 mss_verify() {
-  PATH=$PATH:/opt/opentext/csp/bin cspctl verify || die "The verification failed. If zgrep was denied permission, check its AppArmor profile." \
-    "Repeat 'cspctl verify' until it succeeds, then run 'cspctl start' and 'cspctl enable'.${1-}"
+  PATH=$PATH:/opt/opentext/csp/bin cspctl verify ||
+    die "The verification failed. If zgrep was denied permission, check its AppArmor profile." \
+      "Repeat 'cspctl verify' until it succeeds, then run 'cspctl start' and 'cspctl enable'.${1-}"
 }
 
 # ---- services
@@ -39,7 +41,8 @@ mss_pods() (
 )
 
 mss_service_exists() (
-  names=$(mss_kubectl get deployments,statefulsets,daemonsets -A -o name) || fail_unknown "The services cannot be listed."
+  names=$(mss_kubectl get deployments,statefulsets,daemonsets -A -o name) ||
+    fail_unknown "The services cannot be listed."
   names=$(echo "$names" | cut -d / -f 2)
   [ -n "$names" ] || fail_unknown "Kubernetes lists no services."
   echo "$names" | grep -xF -- "${service##*/}" >/dev/null ||
@@ -67,7 +70,8 @@ mss_logs() (
   members=$(api_get /api/v1/nodes) && pods=$(mss_pods) || exit
   [ "$pods" != '[]' ] || [ -z "$service" ] || mss_service_exists || exit
   self=$(printf %s "$members" | jq -er --arg boot "$(cat /proc/sys/kernel/random/boot_id)" \
-    'first(.items[] | select(.status.nodeInfo.bootID == $boot)).metadata.name') || die "The node has not reported to its cluster."
+    'first(.items[] | select(.status.nodeInfo.bootID == $boot)).metadata.name') ||
+    die "The node has not reported to its cluster."
   printf %s "$pods" | jq -r --arg self "$self" '.[] | select(.spec.nodeName == $self)
     | "\(.metadata.namespace) \(.metadata.name) \(.spec.containers[].name)"' | while read -r space pod container; do
     api_get "/api/v1/namespaces/$space/pods/$pod/log?container=$container&timestamps=true&sinceSeconds=$seconds&tailLines=$lines_max" \
@@ -94,19 +98,23 @@ mss_cores() (
 # The kernel does not count the memory that it and the firmware reserve.
 mss_memory() (
   gigabytes_min=16 reserved_gigabytes_max=1
-  mss_at_least "$(awk '$1 == "MemTotal:" { printf "%.0f", $2 / 1048576 }' /proc/meminfo)" "$gigabytes_min" "GB of memory" "$reserved_gigabytes_max"
+  mss_at_least "$(awk '$1 == "MemTotal:" { printf "%.0f", $2 / 1048576 }' /proc/meminfo)" "$gigabytes_min" \
+    "GB of memory" "$reserved_gigabytes_max"
 )
 
 # What an installed MSS has already used counts as available to it.
 mss_disk() (
   gigabytes_min=100 data_gigabytes_min=60
   # shellcheck disable=SC2046 # two numbers
-  set -- $(df -Pk "$(existing_path /var/opt/opentext/csp)" | awk 'NR == 2 { printf "%d %d", $2 * 1024 / 1e9, $4 * 1024 / 1e9 }')
+  set -- $(df -Pk "$(existing_path /var/opt/opentext/csp)" |
+    awk 'NR == 2 { printf "%d %d", $2 * 1024 / 1e9, $4 * 1024 / 1e9 }')
   [ $# = 2 ] || fail_unknown "The free space could not be read."
   ! mss_is_installed || set -- "$1" "$1"
-  total=$(lsblk -bdnro TYPE,SIZE 2>/dev/null | awk -v least="$1" '$1 == "disk" { sum += $2 / 1e9 } END { printf "%d", (sum > least ? sum : least) }')
+  total=$(lsblk -bdnro TYPE,SIZE 2>/dev/null |
+    awk -v least="$1" '$1 == "disk" { sum += $2 / 1e9 } END { printf "%d", (sum > least ? sum : least) }')
   found="The host has $total GB of disk space, with $2 GB for /var/opt/opentext/csp"
-  { [ "$total" -ge "$gigabytes_min" ] && [ "$2" -ge "$data_gigabytes_min" ]; } || die "$found, but MSS needs $gigabytes_min GB and $data_gigabytes_min GB."
+  { [ "$total" -ge "$gigabytes_min" ] && [ "$2" -ge "$data_gigabytes_min" ]; } ||
+    die "$found, but MSS needs $gigabytes_min GB and $data_gigabytes_min GB."
   echo "$found."
 )
 
@@ -116,7 +124,8 @@ mss_ssd() (
   case $(lsblk -dnro ROTA "$device" 2>/dev/null) in
     0) echo "$device is a solid-state disk." ;;
     1)
-      ! systemd-detect-virt -q || not_verified "$device is a virtual disk. Check in your hypervisor that it is stored on SSDs."
+      ! systemd-detect-virt -q ||
+        not_verified "$device is a virtual disk. Check in your hypervisor that it is stored on SSDs."
       die "$device is a rotating disk."
       ;;
     *) not_verified "The type of the storage ($device) cannot be read." ;;
@@ -126,8 +135,10 @@ mss_ssd() (
 mss_swap() (
   active=$([ ! -e /proc/swaps ] || observe cat /proc/swaps | awk 'NR > 1 { print $1 }' | paste -sd ' ')
   [ -z "$active" ] || die "Swap is on: $active."
-  listed=$([ ! -e /etc/fstab ] || observe_list cat /etc/fstab | awk '$1 !~ /^#/ && $3 == "swap" && $4 !~ /noauto/ { print $1 }' | paste -sd ' ')
-  [ -z "$listed" ] || [ "$(systemctl is-enabled swap.target)" = masked ] || die "Swap is off, but /etc/fstab turns it on at the next boot: $listed."
+  listed=$([ ! -e /etc/fstab ] ||
+    observe_list cat /etc/fstab | awk '$1 !~ /^#/ && $3 == "swap" && $4 !~ /noauto/ { print $1 }' | paste -sd ' ')
+  [ -z "$listed" ] || [ "$(systemctl is-enabled swap.target)" = masked ] ||
+    die "Swap is off, but /etc/fstab turns it on at the next boot: $listed."
   echo "Swap is off."
 )
 
@@ -147,7 +158,9 @@ mss_system() (
 # NAME… Alternatives, of which one is enough.
 mss_has_package() {
   for q_name; do
-    if rpm -q --quiet --whatprovides "$q_name" || dpkg-query -W -f '${Status}' "$q_name" | grep ' installed$'; then return; fi
+    if rpm -q --quiet --whatprovides "$q_name" || dpkg-query -W -f '${Status}' "$q_name" | grep ' installed$'; then
+      return
+    fi
   done >/dev/null 2>&1
   return 1
 }
@@ -158,8 +171,8 @@ mss_can_get_package() {
 # The installer adds what the repositories offer. Only their cached indexes are read.
 # shellcheck disable=SC2086 # the alternatives are split
 mss_packages() (
-  set -- bash curl grep gawk wget jq haveged zip bind-utils sysstat strongswan util-linux iscsi-initiator-utils/open-iscsi \
-    nfs-utils/nfs-common/nfs-client supportutils/sos
+  set -- bash curl grep gawk wget jq haveged zip bind-utils sysstat strongswan util-linux \
+    iscsi-initiator-utils/open-iscsi nfs-utils/nfs-common/nfs-client supportutils/sos
   ! have zypper || set -- "$@" apparmor-parser
   offered='' lacking='' IFS=/
   for names; do
@@ -167,10 +180,16 @@ mss_packages() (
       :
     elif mss_can_get_package $names; then
       offered="$offered, $names"
-    else lacking="$lacking, $names"; fi
+    else
+      lacking="$lacking, $names"
+    fi
   done
   [ -z "$lacking" ] || die "Neither installed nor in the repositories' indexes: ${lacking#, }."
-  if [ -z "$offered" ]; then echo "All required packages are installed."; else echo "The installer will add: ${offered#, }."; fi
+  if [ -z "$offered" ]; then
+    echo "All required packages are installed."
+  else
+    echo "The installer will add: ${offered#, }."
+  fi
 )
 
 mss_address() (
@@ -181,7 +200,10 @@ mss_address() (
 )
 
 # The zone of the default route. Prints nothing for the default zone.
-mss_zone() { firewall-cmd --get-zone-of-interface="$(ip -o route show default | sed -n '1s/.* dev \([^ ]*\).*/\1/p')" 2>/dev/null || true; }
+mss_zone() {
+  firewall-cmd --get-zone-of-interface="$(ip -o route show default | sed -n '1s/.* dev \([^ ]*\).*/\1/p')" \
+    2>/dev/null || true
+}
 
 # The tests of the ports show what any firewall does between the nodes.
 mss_firewall() (
@@ -196,7 +218,8 @@ mss_firewall() (
   fi
   lacking=
   for range in 10.42.0.0/16 10.43.0.0/16; do
-    firewall-cmd -q --zone=trusted --query-source=$range && firewall-cmd -q --permanent --zone=trusted --query-source=$range ||
+    firewall-cmd -q --zone=trusted --query-source=$range &&
+      firewall-cmd -q --permanent --zone=trusted --query-source=$range ||
       lacking="$lacking $range is not permanently in the zone trusted."
   done
   zone=$(mss_zone)
@@ -211,7 +234,8 @@ mss_tcp_ports() { echo 443 2379 2380 6443 10250; }
 mss_need_unused() (
   have ss || not_verified "ss is not installed."
   taken=$(for port in $1; do
-    observe ss -lntp "sport = :$port" | awk -F '"' -v port="$port" 'NF > 1 && !/systemd-socket/ { print port " (" $2 ")"; exit }'
+    observe ss -lntp "sport = :$port" |
+      awk -F '"' -v port="$port" 'NF > 1 && !/systemd-socket/ { print port " (" $2 ")"; exit }'
   done | paste -sd ' ')
   [ -z "$taken" ] || die "Other programs use these ports: $taken."
 )
@@ -230,7 +254,9 @@ mss_optional_ports() (
     exit
   }
   zone=$(mss_zone)
-  closed=$(for port in $ports; do firewall-cmd -q ${zone:+"--zone=$zone"} --query-port="$port/tcp" || echo "$port"; done | paste -sd ' ')
+  closed=$(for port in $ports; do
+    firewall-cmd -q ${zone:+"--zone=$zone"} --query-port="$port/tcp" || echo "$port"
+  done | paste -sd ' ')
   [ -z "$closed" ] || die "firewalld does not list these ports as open: $closed."
 )
 
@@ -243,8 +269,10 @@ mss_find_peers() {
   need_tools ss
   [ "$nodes" != "$node" ] || not_verified "Only one host is listed."
   peers=$(for name in $nodes; do
-    [ "$name" = "$node" ] || echo "$name $(getent ahostsv4 "$name" "$(echo "${ssh_aliases-}" | awk -v name="$name" '$1 == name { print $2 }')" |
-      awk '$1 !~ /^127\./ { print $1; exit }')"
+    [ "$name" = "$node" ] ||
+      echo "$name $(getent ahostsv4 "$name" \
+        "$(echo "${ssh_aliases-}" | awk -v name="$name" '$1 == name { print $2 }')" |
+        awk '$1 !~ /^127\./ { print $1; exit }')"
   done)
   unknown=$(echo "$peers" | awk 'NF == 1 { print $1 }' | paste -sd ' ')
   peers=$(echo "$peers" | awk 'NF == 2')
@@ -257,13 +285,16 @@ mss_may_listen() { [ -z "$(ss -Hln "--$1" "sport = :$2")" ] && ! grep -qs '^k3s'
 mss_tcp() (
   mss_find_peers
   for port in $(mss_tcp_ports); do
-    ! mss_may_listen tcp "$port" || timeout "$(mss_port_seconds)" systemd-socket-activate -a -l "0.0.0.0:$port" true >/dev/null 2>&1 &
+    ! mss_may_listen tcp "$port" ||
+      timeout "$(mss_port_seconds)" systemd-socket-activate -a -l "0.0.0.0:$port" true >/dev/null 2>&1 &
   done
   closed=$(echo "$peers" | grep . | while read -r name ip; do
     for port in $(mss_tcp_ports); do
-      timeout "$(mss_port_seconds)" bash -c 'until (: <"/dev/tcp/$0/$1"); do sleep 1; done' "$ip" "$port" >/dev/null 2>&1 || echo "$name $port" &
+      timeout "$(mss_port_seconds)" bash -c 'until (: <"/dev/tcp/$0/$1"); do sleep 1; done' "$ip" "$port" \
+        >/dev/null 2>&1 || echo "$name $port" &
     done
-  done | sort -k 1,1 -k 2n | awk '{ printf "%s%s", ($1 == last ? ", " : (NR > 1 ? "; " : "") $1 " on TCP port "), $2; last = $1 }')
+  done | sort -k 1,1 -k 2n |
+    awk '{ printf "%s%s", ($1 == last ? ", " : (NR > 1 ? "; " : "") $1 " on TCP port "), $2; last = $1 }')
   wait
   [ -z "$closed" ] || die "Cannot connect to $closed."
   [ -z "$unknown" ] || not_verified "This host cannot resolve $unknown."
@@ -275,13 +306,15 @@ mss_udp() (
   port=8472
   mss_find_peers
   for ip in $(echo "$peers" | cut -d ' ' -f 2); do
-    timeout "$(mss_port_seconds)" bash -c 'while :; do echo "$2" >"/dev/udp/$0/$1"; sleep 1; done' "$ip" $port "$node" >/dev/null 2>&1 &
+    timeout "$(mss_port_seconds)" bash -c 'while :; do echo "$2" >"/dev/udp/$0/$1"; sleep 1; done' \
+      "$ip" $port "$node" >/dev/null 2>&1 &
   done
   mss_may_listen udp $port || {
     wait
     not_verified "UDP port $port is in use, so it cannot be tested."
   }
-  heard=$(timeout "$(mss_port_seconds)" systemd-socket-activate -d -l "0.0.0.0:$port" sh -c 'exec cat <&3' 2>/dev/null) || [ $? = 124 ] ||
+  heard=$(timeout "$(mss_port_seconds)" systemd-socket-activate -d -l "0.0.0.0:$port" sh -c 'exec cat <&3' \
+    2>/dev/null) || [ $? = 124 ] ||
     not_verified "Cannot listen on UDP port $port."
   silent=$(echo "$peers" | cut -d ' ' -f 1 | grep -vxF -e "$heard" | paste -sd ' ')
   [ -z "$silent" ] || die "Nothing arrives on UDP port $port from $silent."

@@ -4,14 +4,16 @@
 
 patroni_api() {
   [ "$insecure" != true ] || set -- -k "$@"
-  curl -q -gsS -m 2 --noproxy '*' --proto =http,https ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "${key_file:-$cert_file}"} "$@"
+  curl -q -gsS -m 2 --noproxy '*' --proto =http,https ${ca_file:+--cacert "$ca_file"} \
+    ${cert_file:+--cert "$cert_file" --key "${key_file:-$cert_file}"} "$@"
 }
 
 # PID FILE-OR-FOLDER. Prints Patroni's configuration as KEY=VALUE lines, including passwords. Its variables win.
 patroni_configuration() (
   [ -e "$2" ] || sed -zn 's/^PATRONI_CONFIGURATION=//p' "/proc/$1/environ" | tr -d '\0' | yaml_flatten
   for file in "$2" "${2:-/dev/null}"/*.y*ml; do [ ! -f "$file" ] || yaml_flatten <"$file"; done
-  process_environment "$1" | awk -F = 'sub(/^PATRONI_/, "") { name = tolower($1); sub(/_/, ".", name); print name substr($0, length(name) + 1) }'
+  process_environment "$1" |
+    awk -F = 'sub(/^PATRONI_/, "") { name = tolower($1); sub(/_/, ".", name); print name substr($0, length(name) + 1) }'
 )
 
 # KEY… Prints the first that has a value. These three need $pid and its $configuration.
@@ -30,27 +32,35 @@ patroni_option() (
   exit 1
 )
 patroni_file() { process_path "$pid" "$(patroni_option "$@")" || true; }
-patroni_listener() { patroni_option "$1" | sed -E 's/,.*:/:/; s/^(0\.0\.0\.0|\*)?(:[0-9]+)?$/127.0.0.1\2/; s/^\[?::\]?:/[::1]:/'; }
+patroni_listener() {
+  patroni_option "$1" | sed -E 's/,.*:/:/; s/^(0\.0\.0\.0|\*)?(:[0-9]+)?$/127.0.0.1\2/; s/^\[?::\]?:/[::1]:/'
+}
 
 # Prints the URL and files with which the REST API answers, or else the likeliest ones.
 patroni_connect() (
-  served=$(patroni_file restapi.certfile) insecure=${insecure:-$(patroni_option ctl.insecure | sed -En 's/^(true|yes|on)$/true/Ip')}
+  served=$(patroni_file restapi.certfile) \
+  insecure=${insecure:-$(patroni_option ctl.insecure | sed -En 's/^(true|yes|on)$/true/Ip')}
   [ -n "$cert_file" ] || [ "$(patroni_option restapi.verify_client)" != required ] ||
-    cert_file=$(patroni_file ctl.certfile restapi.certfile) key_file=${key_file:-$(patroni_file ctl.keyfile restapi.keyfile)}
+    cert_file=$(patroni_file ctl.certfile restapi.certfile) \
+    key_file=${key_file:-$(patroni_file ctl.keyfile restapi.keyfile)}
   authority=${ca_file:-$(patroni_file ctl.cacert restapi.cafile)} scheme=http${served:+s}
-  set -- "${endpoint:-$scheme://$(patroni_listener restapi.listen)}" "${endpoint:-$scheme://$(patroni_option restapi.connect_address)}"
+  set -- "${endpoint:-$scheme://$(patroni_listener restapi.listen)}" \
+    "${endpoint:-$scheme://$(patroni_option restapi.connect_address)}"
   printf '%s\n' "insecure=$insecure" "cert-file=$cert_file" "key-file=$key_file" "endpoint=$1" "ca-file=$authority"
   # With an expired certificate, neither URL answers.
-  [ -z "$served" ] || [ "$insecure" = true ] || ! openssl x509 -noout -checkip 127.0.0.1 -in "$served" 2>/dev/null | grep -q NOT ||
+  [ -z "$served" ] || [ "$insecure" = true ] ||
+    ! openssl x509 -noout -checkip 127.0.0.1 -in "$served" 2>/dev/null | grep -q NOT ||
     case $1 in *//127.0.0.1:*) printf '%s\n' "endpoint=$2" ;; esac
   for ca_file in "$authority" ${served:+"" "$served"}; do
     for endpoint; do
       patroni_api -o /dev/null --url "$endpoint/liveness" 2>/dev/null
-      case $? in 0)
-        printf '%s\n' "endpoint=$endpoint" "ca-file=$ca_file"
-        exit
-        ;;
-      28) exit ;; esac
+      case $? in
+        0)
+          printf '%s\n' "endpoint=$endpoint" "ca-file=$ca_file"
+          exit
+          ;;
+        28) exit ;;
+      esac
     done
   done
 )
@@ -66,12 +76,15 @@ postgres_file() (
 patroni_certificates() (
   url=https://$(patroni_listener restapi.listen) client=$(patroni_file ctl.certfile)
   server="key=$(patroni_file restapi.keyfile restapi.certfile)|served=$url|names=$url,https://$(patroni_option restapi.connect_address restapi.listen)"
-  case $client:$(patroni_option restapi.verify_client) in :required | :optional) server="$server|usages=server,client" ;; esac
+  case $client:$(patroni_option restapi.verify_client) in
+    :required | :optional) server="$server|usages=server,client" ;;
+  esac
   printf 'certificate=%s\n' "server|$(patroni_file restapi.certfile)|$server|trusted-by=CA" \
     "CA|$(patroni_file restapi.cafile)" "CA|$(patroni_file ctl.cacert)" \
     "client|$client|key=$(patroni_file ctl.keyfile ctl.certfile)|usages=client|trusted-by=CA" \
     "client|$cert_file|key=${key_file:-$cert_file}|usages=client|trusted-by=CA" \
-    "${dcs%3} CA|$etcd_ca_file" "${dcs%3} client|$etcd_cert_file|key=${etcd_key_file:-$etcd_cert_file}|usages=client|trusted-by=${dcs%3} CA"
+    "${dcs%3} CA|$etcd_ca_file" \
+    "${dcs%3} client|$etcd_cert_file|key=${etcd_key_file:-$etcd_cert_file}|usages=client|trusted-by=${dcs%3} CA"
 )
 
 # Prints PostgreSQL's programs, package and certificates, and whether this replica is configured to stay behind.
@@ -87,11 +100,12 @@ patroni_database() (
     sed -n "s/^recovery_min_apply_delay *= *'\{0,1\}0*[1-9].*/delayed=yes/p"
   configuration=$configuration$(
     printf '\nssl_cert_file=server.crt\nssl_key_file=server.key\n'
-    sed -En "s/^\s*(ssl[a-z_]*)[ =]+'?([^'#]*[^'#[:space:]])?.*/\1=\2/p" "$folder/postgresql.base.conf" "$(patroni_file postgresql.custom_conf)" \
-      "$folder/postgresql.conf" "$data/postgresql.auto.conf"
+    sed -En "s/^\s*(ssl[a-z_]*)[ =]+'?([^'#]*[^'#[:space:]])?.*/\1=\2/p" "$folder/postgresql.base.conf" \
+      "$(patroni_file postgresql.custom_conf)" "$folder/postgresql.conf" "$data/postgresql.auto.conf"
   )
   patroni_option ssl | grep -qixE 'on|true|yes|1' || exit 0
-  url=postgresql://$(patroni_listener postgresql.listen | sed '/:[0-9]*$/!s/$/:5432/') replica=postgresql.authentication.replication
+  url=postgresql://$(patroni_listener postgresql.listen | sed '/:[0-9]*$/!s/$/:5432/') \
+  replica=postgresql.authentication.replication
   printf 'certificate=PostgreSQL %s\n' "server|$url" "CA|$(postgres_file ssl_ca_file)" \
     "server|$(postgres_file ssl_cert_file)|key=$(postgres_file ssl_key_file)|served=$url|trusted-by=PostgreSQL replication CA"
   file=$(postgres_file "$replica.sslrootcert" replication.sslrootcert)
@@ -110,12 +124,20 @@ patroni_stopped_unit() (
   } | grep -o '[^/]*$' | sort -u |
     while read -r name; do
       file=$(service_property ExecStart "$name" | sed -n "s|.*argv.*[/ ]$1 \([^ ]*\).*|\1|p")
-      case $1:$file in *:) false ;; patroni:/*) [ -e "$file" ] ;; *) [ -n "$(service_property WantedBy "$name")" ] ;; esac && echo "${name%.service}"
+      case $1:$file in
+        *:) false ;;
+        patroni:/*) [ -e "$file" ] ;;
+        *) [ -n "$(service_property WantedBy "$name")" ] ;;
+      esac && echo "${name%.service}"
     done | head -n 1
 )
 
 patroni_find() (
-  if pid=$(process_find patroni patroni.py); then process_examine "$pid" patroni_facts || true; else patroni_facts ''; fi
+  if pid=$(process_find patroni patroni.py); then
+    process_examine "$pid" patroni_facts || true
+  else
+    patroni_facts ''
+  fi
 )
 
 # PID, which is empty if Patroni is stopped. Prints NAME=VALUE lines for discovery.
@@ -123,32 +145,42 @@ patroni_find() (
 patroni_facts() (
   pid=$1
   have curl || echo 'problem=curl is not installed.'
-  for pair in "config-file=$config_file" "program=$program" "ca-file=$ca_file" "cert-file=$cert_file" "key-file=$key_file"; do
+  for pair in "config-file=$config_file" "program=$program" "ca-file=$ca_file" "cert-file=$cert_file" \
+    "key-file=$key_file"; do
     [ -e "/${pair#*=}" ] || printf '%s\n' "missing=$pair"
   done
   dcs=etcd urls=
   if [ -n "$pid" ]; then
     process_facts "$pid"
-    path=${program:-$(process_program "$pid")} file=$(process_path "$pid" "$(process_arguments "$pid" | grep -m 1 '^[^-]')")
-    case ${path##*/} in *python*)
-      path=$(program_beside "$(head -zn 1 "/proc/$pid/cmdline" | tr -d '\0')" patroni)
-      printf '%s\n' "program=$path" "installed-by=$(program_origin "$path" | sed 's/ /\npackages=/')"
-      ;;
+    path=${program:-$(process_program "$pid")} \
+    file=$(process_path "$pid" "$(process_arguments "$pid" | grep -m 1 '^[^-]')")
+    case ${path##*/} in
+      *python*)
+        path=$(program_beside "$(head -zn 1 "/proc/$pid/cmdline" | tr -d '\0')" patroni)
+        printf '%s\n' "program=$path" "installed-by=$(program_origin "$path" | sed 's/ /\npackages=/')"
+        ;;
     esac
     configuration=$(patroni_configuration "$pid" "$file")
-    dcs=$(printf '%s\n' "$configuration" | sed -En 's/^(etcd3?|consul|zookeeper|exhibitor|kubernetes|raft)\..*/\1/p' | sort | head -n 1)
-    urls=$(printf '%s\n' "$configuration" | sed -En 's/^etcd3?\.(hosts?|hosts\.[0-9]+|url|proxy)=//p' | tr -s "\"', " '\n' |
+    dcs=$(printf '%s\n' "$configuration" |
+      sed -En 's/^(etcd3?|consul|zookeeper|exhibitor|kubernetes|raft)\..*/\1/p' | sort | head -n 1)
+    urls=$(printf '%s\n' "$configuration" | sed -En 's/^etcd3?\.(hosts?|hosts\.[0-9]+|url|proxy)=//p' |
+      tr -s "\"', " '\n' |
       sed -E "/^[][]?\$/d; s|[^/]*@||; s|/\$||; /:[0-9]+\$/!s/\$/:2379/; /^https?:/!s|^|$(patroni_option "$dcs.protocol" | grep -x https || echo http)://|")
-    : "${etcd_ca_file:=$(patroni_file "$dcs.cacert")}" "${etcd_cert_file:=$(patroni_file "$dcs.cert")}" "${etcd_key_file:=$(patroni_file "$dcs.key")}"
-    printf '%s\n' "config-file=$file" "member-name=$(patroni_option name)" "dcs=${dcs%3}" "patronictl=$(program_beside "$path" patronictl)" \
-      "etcd-endpoint=$(printf %s "$urls" | tr '\n' ' ')" "etcd-ca-file=$etcd_ca_file" "etcd-cert-file=$etcd_cert_file" "etcd-key-file=$etcd_key_file"
+    : "${etcd_ca_file:=$(patroni_file "$dcs.cacert")}" "${etcd_cert_file:=$(patroni_file "$dcs.cert")}" \
+      "${etcd_key_file:=$(patroni_file "$dcs.key")}"
+    printf '%s\n' "config-file=$file" "member-name=$(patroni_option name)" "dcs=${dcs%3}" \
+      "patronictl=$(program_beside "$path" patronictl)" "etcd-endpoint=$(printf %s "$urls" | tr '\n' ' ')" \
+      "etcd-ca-file=$etcd_ca_file" "etcd-cert-file=$etcd_cert_file" "etcd-key-file=$etcd_key_file"
     patroni_certificates
-    [ -z "$config_file" ] || [ "$(patroni_configuration "$pid" "$config_file" | value_of scope)" = "$(patroni_option scope)" ] || echo foreign=yes
+    [ -z "$config_file" ] ||
+      [ "$(patroni_configuration "$pid" "$config_file" | value_of scope)" = "$(patroni_option scope)" ] ||
+      echo foreign=yes
     patroni_connect
     patroni_database 2>/dev/null
     printf '%s\n' "pooler=$(patroni_pooler)"
   else
-    printf '%s\n' "stopped=$(patroni_stopped_unit patroni)" "elsewhere=$([ -z "$unit" ] || (unit='' process_find patroni))"
+    printf '%s\n' "stopped=$(patroni_stopped_unit patroni)" \
+      "elsewhere=$([ -z "$unit" ] || (unit='' process_find patroni))"
   fi
   [ "${dcs%3}" = etcd ] || exit 0
   found=$(patroni_etcd "$etcd_endpoint" etcd_find)
@@ -159,7 +191,8 @@ patroni_facts() (
   # The etcd on this host may serve something else.
   ours=$(patroni_voters "$urls" 2>/dev/null | value_of header.cluster_id)
   configuration=$found
-  etcd_ca_file=$(patroni_option ca-file) etcd_cert_file=$(patroni_option cert-file) etcd_key_file=$(patroni_option key-file)
+  etcd_ca_file=$(patroni_option ca-file) etcd_cert_file=$(patroni_option cert-file) \
+  etcd_key_file=$(patroni_option key-file)
   own=$(patroni_voters "$(patroni_option endpoint)" 2>/dev/null | value_of header.cluster_id)
   [ "${ours:-$own}" = "${own:-$ours}" ] || {
     echo etcd-unrelated=yes
@@ -180,7 +213,8 @@ patroni_voters() (
   set -f
   status=1 deadline=$(($(date +%s) + 3))
   for url in $1; do
-    reply=$(patroni_etcd "$url" etcd_members) || case $? in 1) reply=$(patroni_etcd "$url" etcd_http /v2/members -f) ;; *) false ;; esac &&
+    reply=$(patroni_etcd "$url" etcd_members) ||
+      case $? in 1) reply=$(patroni_etcd "$url" etcd_http /v2/members -f) ;; *) false ;; esac &&
       {
         printf '%s\n' "$reply" | json_flatten
         exit
@@ -193,7 +227,8 @@ patroni_voters() (
 
 # Takes over the variables of the Patroni with $pid.
 patroni_export() {
-  eval "$(LC_ALL=C sed -zn "s/'/'\\\\''/g; s/^\(PATRONI_[A-Z0-9_]*\)=\(.*\)/export \1='\2'/p" "/proc/$pid/environ" | tr '\0' '\n')"
+  eval "$(LC_ALL=C sed -zn "s/'/'\\\\''/g; s/^\(PATRONI_[A-Z0-9_]*\)=\(.*\)/export \1='\2'/p" "/proc/$pid/environ" |
+    tr '\0' '\n')"
 }
 
 patroni_ctl() (
@@ -219,7 +254,9 @@ patroni_configure() (
   before=$(patroni_api -f --url "$endpoint/config")
   patroni_ctl edit-config --force --quiet "--set=$1" || exit
   deadline=$(($(date +%s) + config_wait_seconds))
-  while [ "$(patroni_api -f --url "$endpoint/config")" = "$before" ] && [ "$(date +%s)" -lt "$deadline" ]; do sleep 1; done
+  while [ "$(patroni_api -f --url "$endpoint/config")" = "$before" ] && [ "$(date +%s)" -lt "$deadline" ]; do
+    sleep 1
+  done
 )
 
 # Prints "RANK PRIORITY URL HOST:PORT NAME" for the leader (rank 0), synchronous standbys (1), other candidates (2)
@@ -247,17 +284,26 @@ patroni_in_sync() { patroni_api -f -o /dev/null --url "$1/replica?lag=$max_lag";
 
 # RANK. Another member leads, and those up to this rank follow it, directly or in a cascade.
 patroni_settled() (
-  [ "$(patroni_api -f --url "$endpoint/health" | json_flatten | value_of role)" = replica ] || die "This node is not a running replica."
+  [ "$(patroni_api -f --url "$endpoint/health" | json_flatten | value_of role)" = replica ] ||
+    die "This node is not a running replica."
   all=$(patroni_members)
-  patroni_api -f -o /dev/null --url "$(echo "$all" | awk '$1 == 0 { print $3 }')/leader" || die "The cluster has no primary."
+  patroni_api -f -o /dev/null --url "$(echo "$all" | awk '$1 == 0 { print $3 }')/leader" ||
+    die "The cluster has no primary."
   streaming=$(echo "$all" | while read -r _ _ url _; do patroni_followers "$url"; done)
   printf '%s\n' "$all" | while read -r rank _ url _ name; do
     [ "$rank" = 0 ] || [ "$rank" -gt "$1" ] ||
-      { printf '%s\n' "$streaming" | grep -qxFe "$name" && { [ "$rank" = 3 ] || patroni_in_sync "$url"; }; } || die "$name does not follow the new primary."
+      { printf '%s\n' "$streaming" | grep -qxFe "$name" && { [ "$rank" = 3 ] || patroni_in_sync "$url"; }; } ||
+      die "$name does not follow the new primary."
   done
 )
 
-patroni_check() { if [ "$kind" = witness ]; then service_check; else patroni_api -f -o /dev/null --url "$endpoint/health" || service_failure; fi; }
+patroni_check() {
+  if [ "$kind" = witness ]; then
+    service_check
+  else
+    patroni_api -f -o /dev/null --url "$endpoint/health" || service_failure
+  fi
+}
 
 # Sets $pid, $configuration, and PostgreSQL's $data, $folder (of its configuration), $bin and $owner.
 # Patroni may be stopped.
@@ -267,7 +313,8 @@ patroni_read() {
   data=$(patroni_option postgresql.data_dir) || true
   case $data in [!/]*) data=$(process_path "$pid" "$data") ;; esac
   folder=$(patroni_option postgresql.config_dir) || folder=$data
-  bin=$(patroni_option postgresql.bin_dir) || bin=${bin_dir:-$(sed -n '1s|/[^/ ]* .*||p' "$data/postmaster.opts" 2>/dev/null)} || true
+  bin=$(patroni_option postgresql.bin_dir) ||
+    bin=${bin_dir:-$(sed -n '1s|/[^/ ]* .*||p' "$data/postmaster.opts" 2>/dev/null)} || true
   [ -f "$data/PG_VERSION" ] && owner=$(stat -Lc %u "$data")
 }
 
@@ -321,7 +368,8 @@ postgres_query() (
   case $(patroni_option postgresql.use_unix_socket) in [tTyY]* | on) host=${socket:-$host} ;; esac
   eval "$(printf '%s\n' "$configuration" | sed -En "s/'/'\\\\''/g; s/superuser\.username=/superuser.user=/
     s/^(postgresql\.authentication\.)?superuser\.(user|password|sslmode|sslcert|sslkey|sslrootcert)=(.*)/export PG\U\2\E='\3'/p")"
-  export PGCONNECT_TIMEOUT="$connect_seconds" PGAPPNAME=quorate PGOPTIONS="-c statement_timeout=${query_seconds}s -c search_path=pg_catalog" LC_ALL=C
+  export PGCONNECT_TIMEOUT="$connect_seconds" PGAPPNAME=quorate \
+    PGOPTIONS="-c statement_timeout=${query_seconds}s -c search_path=pg_catalog" LC_ALL=C
   export PGDATABASE="${3:-$(patroni_option postgresql.database || echo postgres)}"
   postgres_run psql -XwAtq -h "$host" -p "$number" -c "$1"
 )
@@ -373,9 +421,12 @@ patroni_service() (
   { patroni_read && [ -x "$bin/psql" ]; } || die "psql or the data folder was not found."
   if postgres_runs_as_primary; then echo Primary=yes; fi
   [ "$(stat -f -c %a "$data")" != 0 ] || echo Full=yes
-  case $pooler in '' | none) ;; *)
-    postgres_accepts "$(echo "$pooler" | sed -E 's/^(\*|0\.0\.0\.0|\[::\]):/localhost:/')" 2 >/dev/null || echo Pooler=down
-    ;;
+  case $pooler in
+    '' | none) ;;
+    *)
+      postgres_accepts "$(echo "$pooler" | sed -E 's/^(\*|0\.0\.0\.0|\[::\]):/localhost:/')" 2 >/dev/null ||
+        echo Pooler=down
+      ;;
   esac
   waiting="from pg_stat_activity where wait_event = 'SyncRep' and query_start < now() - interval '$stuck_seconds s'"
   clients="(select count(*) from pg_stat_activity where backend_type = 'client backend' and application_name <> 'quorate')"
@@ -390,10 +441,11 @@ patroni_service() (
       exit 1
     }
   printf '%s\n' "$facts"
-  case $facts in *Waiting=[0-9]*)
-    sleep "$stuck_seconds"
-    postgres_query "select 'Stuck=yes' $waiting and pid = ${facts##*Waiting=}"
-    ;;
+  case $facts in
+    *Waiting=[0-9]*)
+      sleep "$stuck_seconds"
+      postgres_query "select 'Stuck=yes' $waiting and pid = ${facts##*Waiting=}"
+      ;;
   esac
 )
 
@@ -406,7 +458,8 @@ postgres_error() (
     find "$logs/" -maxdepth 1 -type f -user "$owner" -mmin -1 -exec tail -qn 50 {} + 2>/dev/null || true
     journalctl -q -o cat -n 500 --since -1min -u "$unit"
   } |
-    grep -vE 'the database system is|terminating |connection to|could not (connect|receive|send)|authentication|no pg_hba' |
+    grep -vE \
+      'the database system is|terminating |connection to|could not (connect|receive|send)|authentication|no pg_hba' |
     awk '/LOG: +(invalid|unrecognized|syntax error|could not bind)/ { detail = $0; sub(/.*LOG: +/, ": ", detail) }
       sub(/.*(FATAL|PANIC|CRITICAL)(: +|,[0-9A-Z]*,)/, "") { error = $0 detail; detail = "" } END { print substr(error, 1, 400) }'
 )
@@ -422,7 +475,8 @@ patroni_await_start() (
     case $(patroni_api --url "$endpoint/patroni" 2>/dev/null | json_flatten | value_of state) in
       running) exit 0 ;;
       *failed* | crashed | stopped)
-        if [ "$now" -ge $((${failed:=$now} + failing_seconds)) ] && patroni_read && error=$(postgres_error | grep .); then
+        if [ "$now" -ge $((${failed:=$now} + failing_seconds)) ] && patroni_read &&
+          error=$(postgres_error | grep .); then
           die "PostgreSQL did not start. It reported: $error"
         fi
         ;;
@@ -457,7 +511,8 @@ patroni_ask_each() (
 # Prints Patroni's list of members on one line, its synchronous_mode, and "SECONDS URL" for a connection to each other
 # member's REST API (0 if it failed). The rest of the configuration may contain passwords.
 patroni_cluster() (
-  both=$(patroni_api -f --fail-early -w '\n' --url "$endpoint/cluster" --url "$endpoint/config") || [ -n "$both" ] || exit
+  both=$(patroni_api -f --fail-early -w '\n' --url "$endpoint/cluster" --url "$endpoint/config") ||
+    [ -n "$both" ] || exit
   printf '%s\n' "$both" | sed -En '1p; 2s/.*"(synchronous_mode)": "?([[:alnum:]]+).*/\1=\2/p'
   set -f
   # shellcheck disable=SC2046 # URLs have no spaces
@@ -471,7 +526,9 @@ patroni_probe() (
   if ! list=$(patroni_api -f -m 0.8 --url "$endpoint/cluster"); then
     case $(patroni_api -m 0.2 --url "$endpoint/patroni") in
       *'"pause"'* | *failsafe_mode_is_active*) ;;
-      *'"role": "replica"'*cluster_unlocked* | *cluster_unlocked*'"role": "replica"'*) die "This host knows of no primary." ;;
+      *'"role": "replica"'*cluster_unlocked* | *cluster_unlocked*'"role": "replica"'*)
+        die "This host knows of no primary."
+        ;;
     esac
     not_verified "Patroni does not list its members."
   fi
@@ -481,7 +538,8 @@ patroni_probe() (
   [ $# -gt 0 ] || die "The cluster has no primary."
   case $4 in *: | :[0-9]*) not_verified "Patroni does not give the primary's address." ;; esac
   export HOME=/
-  exec setpriv --reuid nobody --regid 65534 --clear-groups --no-new-privs "$bin_dir/pg_isready" -U postgres -h "${4%:*}" -p "${4##*:}" -t 1
+  exec setpriv --reuid nobody --regid 65534 --clear-groups --no-new-privs "$bin_dir/pg_isready" -U postgres \
+    -h "${4%:*}" -p "${4##*:}" -t 1
 )
 
 # Prints the name of the best replica that streams from this primary, confirms that it is in sync, and
@@ -500,7 +558,8 @@ patroni_successor() (
         break
       fi
     done | grep .; do
-    [ "$(date +%s)" -lt "$deadline" ] || die "No replica${new_leader:+ named $new_leader} is in sync, accepts connections and is allowed to take over. The primary was left alone."
+    [ "$(date +%s)" -lt "$deadline" ] ||
+      die "No replica${new_leader:+ named $new_leader} is in sync, accepts connections and is allowed to take over. The primary was left alone."
     sleep 1
   done
 )
@@ -518,7 +577,8 @@ patroni_switchover() (
   postgres_checkpoint
   all=$(patroni_members)
   candidate=$(patroni_successor)
-  result=$(patroni_ctl switchover --leader "$(printf '%s\n' "$all" | grep '^0 ' | cut -d ' ' -f 5-)" --candidate "$candidate" --force 2>&1) || true
+  result=$(patroni_ctl switchover --leader "$(printf '%s\n' "$all" | grep '^0 ' | cut -d ' ' -f 5-)" \
+    --candidate "$candidate" --force 2>&1) || true
   printf '%s\n' "$result"
   echo "$result" | grep -qi 'Successfully switched over\|falling back to DCS' # the check decides
   deadline=$(($(date +%s) + 30))
@@ -574,11 +634,22 @@ patroni_validate() (
   observe "$@" "$program" --version >/dev/null || exit # the validator says nothing about a valid configuration
   said=$("$@" "$program" --validate-config "$config_file" 2>&1) && exit
   [ -n "$said" ] || fail_unknown "$program failed without a message."
-  case $said in *Traceback* | *FATAL*) die "Patroni cannot start with $config_file: $(printf '%s\n' "$said" | tail -n 4 | grep -v '^    \|^  File' | paste -sd ' ')" ;; esac
-  [ "$pid" = $$ ] || [ -n "$(find -L "$config_file" -newermt "$(service_property ExecMainStartTimestamp | cut -d ' ' -f 2,3).999")" ] || exit 0
-  ! printf '%s\n' "$said" | grep -vE 'already in use|is not reachable|must not contain|^bootstrap\.|authentication\.rewind|Warning|^ |^$' |
+  case $said in
+    *Traceback* | *FATAL*)
+      die "Patroni cannot start with $config_file: $(printf '%s\n' "$said" | tail -n 4 | grep -v '^    \|^  File' | paste -sd ' ')"
+      ;;
+  esac
+  [ "$pid" = $$ ] ||
+    [ -n "$(find -L "$config_file" -newermt "$(service_property ExecMainStartTimestamp | cut -d ' ' -f 2,3).999")" ] ||
+    exit 0
+  ! printf '%s\n' "$said" |
+    grep -vE 'already in use|is not reachable|must not contain|^bootstrap\.|authentication\.rewind|Warning|^ |^$' |
     while read -r key finding; do
-      case $finding in 'is not defined'*) ! process_environment "$pid" | grep -qi "^PATRONI_${key#postgresql.authentication.}[_=]" || continue ;; esac
+      case $finding in
+        'is not defined'*)
+          ! process_environment "$pid" | grep -qi "^PATRONI_${key#postgresql.authentication.}[_=]" || continue
+          ;;
+      esac
       printf '%s\n' "$key $finding"
     done |
     sed -E 's/^([^ ]*(password|authentication|token)[^ ]*) .* (is not|didn)/\1 \3/' | grep .
@@ -594,15 +665,20 @@ postgres_validate() (
     for file in "$certificate" "$secret" "$(postgres_setting ssl_ca_file)" "$(postgres_setting ssl_crl_file)"; do
       [ -z "$file" ] || run_as "$owner" test -r "$file" || die "PostgreSQL cannot read $file."
     done
-    case $(stat -Lc %u:%a "$secret") in "$owner":?00 | 0:?[04]0) ;; *) die "PostgreSQL refuses the key $secret, because others have access to it." ;; esac
+    case $(stat -Lc %u:%a "$secret") in
+      "$owner":?00 | 0:?[04]0) ;;
+      *) die "PostgreSQL refuses the key $secret, because others have access to it." ;;
+    esac
     certificates_valid "$certificate" || exit
-    ! public=$(openssl pkey -passin pass: -pubout -in "$secret" 2>/dev/null) || [ "$public" = "$(openssl x509 -noout -pubkey -in "$certificate")" ] ||
+    ! public=$(openssl pkey -passin pass: -pubout -in "$secret" 2>/dev/null) ||
+      [ "$public" = "$(openssl x509 -noout -pubkey -in "$certificate")" ] ||
       die "The key $secret does not belong to $certificate."
   fi
   path=$(postgres_query "select replace(current_setting('dynamic_library_path'), '\$libdir', setting) from pg_config where name = 'PKGLIBDIR'") ||
     path=''
   [ -n "$path" ] || postgres_unanswered "PostgreSQL cannot be asked about its libraries and pg_hba.conf."
-  for name in $(echo "$libraries,$(patroni_option postgresql.parameters.shared_preload_libraries)" | tr ',"' '  ' | sed 's|.libdir/||g'); do
+  for name in $(echo "$libraries,$(patroni_option postgresql.parameters.shared_preload_libraries)" | tr ',"' '  ' |
+    sed 's|.libdir/||g'); do
     for place in '' $(echo "$path" | tr : ' '); do [ ! -f "$place/${name%.so}.so" ] || continue 2; done
     die "The library $name in shared_preload_libraries is not installed."
   done
@@ -629,20 +705,25 @@ patroni_applied() (
   [ "$kind" != witness ] || exit 0
   status=$(patroni_ask patroni) || die "Patroni does not respond."
   names=$(printf '%s\n' "$status" | sed -n 's/^pending_restart_reason\.\(.*\)\.old_value=/\1 is still /p' | paste -sd ,)
-  [ "$(printf '%s\n' "$status" | value_of pending_restart)" != true ] || die "PostgreSQL still has a pending restart${names:+: $names}."
+  [ "$(printf '%s\n' "$status" | value_of pending_restart)" != true ] ||
+    die "PostgreSQL still has a pending restart${names:+: $names}."
 )
 
 # Patroni reloads in its next cycle. It would reload PostgreSQL too, but it may be stopped.
 patroni_reload() (
   [ "$kind" != witness ] || exit 0
-  if patroni_read && [ "$installed_by" != container ]; then postgres_run pg_ctl -s -D "$data" reload 2>/dev/null || true; fi
+  if patroni_read && [ "$installed_by" != container ]; then
+    postgres_run pg_ctl -s -D "$data" reload 2>/dev/null || true
+  fi
   ! pid=$(process_find patroni patroni.py) || kill -HUP "$pid"
 )
 
 patroni_responds() { patroni_api -o /dev/null --url "$endpoint/liveness"; }
 postgres_responds() (patroni_read && postgres_query 'select 1')
 patroni_store_responds() { patroni_voters "$etcd_endpoint"; }
-patroni_store_has_peers() { patroni_etcd "$etcd_endpoint" etcd_check_own_peer && patroni_etcd "$etcd_endpoint" etcd_check_peers; }
+patroni_store_has_peers() {
+  patroni_etcd "$etcd_endpoint" etcd_check_own_peer && patroni_etcd "$etcd_endpoint" etcd_check_peers
+}
 
 # COMMAND. Applies it to this member. patronictl exits with 0 when it is refused.
 patroni_ctl_member() (
@@ -825,14 +906,18 @@ patroni_packages() (
 postgres_version() { patroni_status server_version | sed -En 's/^([0-9]{2})0*([0-9]+)$/\1.\2/p'; }
 
 patroni_product() (
-  if [ "$kind" != witness ] && running=$(postgres_version | grep .); then echo "product=Patroni $(patroni_status patroni.version), PostgreSQL $running"; fi
+  if [ "$kind" != witness ] && running=$(postgres_version | grep .); then
+    echo "product=Patroni $(patroni_status patroni.version), PostgreSQL $running"
+  fi
 )
 
 # Fails unless the server runs the program that is installed.
 postgres_is_current() (
   installed=$(postgres_run postgres -V | awk '{ print $3 }') running=$(postgres_version)
   [ "${running:-none}" = "$installed" ] || die "PostgreSQL $installed is installed, but ${running:-none} is running."
-  case $(readlink "/proc/$(head -n 1 "$data/postmaster.pid")/exe") in *' (deleted)') die "PostgreSQL has not restarted since its update." ;; esac
+  case $(readlink "/proc/$(head -n 1 "$data/postmaster.pid")/exe") in
+    *' (deleted)') die "PostgreSQL has not restarted since its update." ;;
+  esac
   echo "PostgreSQL $running is running."
 )
 
@@ -864,7 +949,10 @@ postgres_updates() (
   printf '%s\n' "$facts"
   # On Red Hat's systems, the package has the same name in every major version.
   next=$(printf '%s\n' "$facts" | awk -v name="ready=$server" '$1 == name { sub(/.*:/, "", $3); print $3 }')
-  case $next in '' | "$(cat "$data/PG_VERSION")".*) ;; *) die "The repository offers PostgreSQL $next, which is another major version." ;; esac
+  case $next in
+    '' | "$(cat "$data/PG_VERSION")".*) ;;
+    *) die "The repository offers PostgreSQL $next, which is another major version." ;;
+  esac
 )
 
 # A shutdown has to write whatever has changed since the last checkpoint, and clients wait meanwhile.
@@ -872,7 +960,9 @@ postgres_checkpoint() (
   checkpoint_seconds=300
   if patroni_read && postgres_query checkpoint "$checkpoint_seconds"; then
     echo "The checkpoint is complete."
-  else echo "No checkpoint could be made, so the shutdown may take longer."; fi
+  else
+    echo "No checkpoint could be made, so the shutdown may take longer."
+  fi
 )
 
 # SECONDS. Fails, and names the oldest, if clients have had transactions open for longer.

@@ -4,7 +4,8 @@
 # Prints NAME=VALUE lines for discovery. The process may be a runtime such as Java or Erlang, so the package is
 # that of the unit.
 unit_facts() (
-  path=$(service_property ExecStart | sed -n '1s/^{ path=\([^ ]*\) .*/\1/p' | grep .) && path=$(command -v -- "$path") || exit 0
+  path=$(service_property ExecStart | sed -n '1s/^{ path=\([^ ]*\) .*/\1/p' | grep .) &&
+    path=$(command -v -- "$path") || exit 0
   case ${path##*/} in
     env | sh | bash | java | python* | node | ruby* | perl* | docker | podman) origin='unpackaged ' wraps=yes ;;
     *) origin=$(program_origin "$path") wraps='' ;;
@@ -16,7 +17,9 @@ unit_facts() (
   printf '%s\n' "program=$path" "installed-by=${origin%% *}" "packages=${origin#* }"
   case ${installed_by:-$origin} in
     deb* | rpm*) ;;
-    *) echo "cannot-install=No package owns the service $unit. If one contains its program, give the settings installed-by and packages." ;;
+    *)
+      echo "cannot-install=No package owns the service $unit. If one contains its program, give the settings installed-by and packages."
+      ;;
   esac
 )
 
