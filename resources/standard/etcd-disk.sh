@@ -170,7 +170,9 @@ etcd_launcher() {
 
 # Picks the cause from the output of a failed start.
 etcd_complaint() {
-  awk '/^Usage/ { exit } /^[^ \t]/ && !/"level":"info"/ && !fatal { last = $0; fatal = /"level":"(fatal|panic)"| C \| |^panic/ } END { print last }' |
+  awk '/^Usage/ { exit }
+    /^[^ \t]/ && !/"level":"info"/ && !fatal { last = $0; fatal = /"level":"(fatal|panic)"| C \| |^panic/ }
+    END { print last }' |
     sed 's/,"stacktrace".*//; s/^{.*"msg":"//; s/","error":"/: /; s/"}\{0,1\}$//; s/\\"/"/g; s/^[-0-9 :.]* [A-Z] | //' |
     cut -c 1-400
 }

@@ -30,8 +30,12 @@ etcd_peer() (
 etcd_member_lines() {
   json_flatten |
     awk '{ sub(/^members\./, ""); at = index($0, "="); is[tolower(substr($0, 1, at - 1))] = substr($0, at + 1) }
-    END { for (n = 0; (n ".id") in is; n++) print is[n ".id"], is[n ".islearner"] == "true" ? "learner" : "voter", is[n ".peerurls.0"], is[n ".clienturls.0"], is[n ".name"]
-      exit !n }'
+    END {
+      for (n = 0; (n ".id") in is; n++)
+        print is[n ".id"], is[n ".islearner"] == "true" ? "learner" : "voter",
+          is[n ".peerurls.0"], is[n ".clienturls.0"], is[n ".name"]
+      exit !n
+    }'
 }
 
 # Sets $member_lines, and $own_url to the peer URL that the cluster has registered for this member.
@@ -86,7 +90,10 @@ etcd_listens_at() (
 etcd_hash() {
   etcd_peer "$1/members/hashkv" -X GET -d "{\"revision\": ${2:-0}}" 2>/dev/null |
     awk -F '[{}":, ]+' '{ for (n = 1; n < NF; n++) is[$n] = $(n + 1) }
-    END { if (!("hash" in is)) exit 1; print is["revision"], (is["compact_revision"] > 0 ? is["compact_revision"] : 0), is["hash"] }'
+    END {
+      if (!("hash" in is)) exit 1
+      print is["revision"], (is["compact_revision"] > 0 ? is["compact_revision"] : 0), is["hash"]
+    }'
 }
 
 # URL. Prints "same" or "different", or nothing if the two cannot be compared now.

@@ -138,7 +138,9 @@ etcd_snapshot_test() {
     die "etcd did not start with this snapshot: $(etcd_complaint <"$package_dir/log")"
   printf '%s\n' "$said" | awk '
     match($0, /"count":"[0-9]+/) { keys = substr($0, RSTART + 9, RLENGTH - 9) }
-    match($0, /NOSPACE|CORRUPT/) && NR < 3 { alarm = " Its " substr($0, RSTART, RLENGTH) " alarm would return with it." }
+    match($0, /NOSPACE|CORRUPT/) && NR < 3 {
+      alarm = " Its " substr($0, RSTART, RLENGTH) " alarm would return with it."
+    }
     $1 == "etcd_debugging_mvcc_keys_total" && keys == "" { keys = $2 }
     $1 == "etcd_debugging_mvcc_current_revision" { revision = $2 }
     END { printf "The snapshot has %.0f key%s at revision %.0f.%s\n", keys, keys + 0 == 1 ? "" : "s", revision, alarm }'

@@ -118,7 +118,10 @@ etcd_unanswered() {
 # ENVIRONMENT ARGUMENTS. Prints FLAG=VALUE lines, of which the last one counts.
 etcd_given() {
   awk -F = '!flags && $0 == "--" { flags = 1; next }
-    !flags { if (sub(/^ETCD_/, "")) { key = tolower($1); gsub(/_/, "-", key); print key substr($0, length(key) + 1) }; next }
+    !flags {
+      if (sub(/^ETCD_/, "")) { key = tolower($1); gsub(/_/, "-", key); print key substr($0, length(key) + 1) }
+      next
+    }
     name != "" { print name "=" (/^-/ ? "true" : $0); name = "" }
     sub(/^--?/, "") { if (index($0, "=")) print; else name = $0 } END { if (name != "") print name "=true" }' <<LINES
 $1

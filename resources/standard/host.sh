@@ -74,7 +74,10 @@ classify_units() (
     /^Listens=/ { listens[substr($0, 9)]; next }
     /^Asked=/ { asked[substr($0, 7)]; next }
     NF { at = index($0, "="); p[substr($0, 1, at - 1)] = substr($0, at + 1); next }
-    { id = p["Id"]; state[id] = p["LoadState"] == "loaded" ? p["UnitFileState"] : p["LoadState"]; stays = state[id] !~ /^enabled/
+    {
+      id = p["Id"]
+      state[id] = p["LoadState"] == "loaded" ? p["UnitFileState"] : p["LoadState"]
+      stays = state[id] !~ /^enabled/
       for (n = split(id " " p["Names"], names, " "); n; n--) {
         if (names[n] == goal) class[id] = "boot"
         if (names[n] in linked) stays = 1
@@ -83,8 +86,10 @@ classify_units() (
       if (p["LoadState"] == "loaded") parents[id] = p["WantedBy"] " " p["RequiredBy"] " " p["BoundBy"] " " p["UpheldBy"]
       if (p["SubState"] ~ /^(running|listening|reload)/) runs[id]
       vital = id == own || id == own ".service"
-      if (id ~ /getty|^(user@|quorate-)/ || p["DropInPaths"] ~ /pacemaker/ || (id ~ /socket$/ && state[id] == "static")) passing[id]
-      if (!vital && (p["TriggeredBy"] ~ /\.(timer|path)/ || (p["RuntimeMaxUSec"] ~ /^[1-9]/ && !(id in listens)))) passing[id]
+      if (id ~ /getty|^(user@|quorate-)/ || p["DropInPaths"] ~ /pacemaker/ ||
+        (id ~ /socket$/ && state[id] == "static")) passing[id]
+      if (!vital && (p["TriggeredBy"] ~ /\.(timer|path)/ || (p["RuntimeMaxUSec"] ~ /^[1-9]/ && !(id in listens))))
+        passing[id]
       if (p["LoadState"] == "loaded" && (p["TriggeredBy"] != "" || ((p["BusName"] ".service") in linked))) called[id]
       if (!vital && state[id] ~ /^(static|indirect)/ && p["FragmentPath"] ~ /^(\/usr)?\/lib\//) called[id]
       young = now - p["ActiveEnterTimestampMonotonic"] / 1000000 < short
@@ -107,7 +112,8 @@ host_mounts() (
   echo "$mounts" | awk '
     { type = $1; sub(/^[^ ]+ +/, ""); sub(/ +$/, ""); for (at in automatic) if (index($0 "/", at "/") == 1) next }
     type == "autofs" { automatic[$0] }
-    type ~ /^(overlay|nsfs|squashfs|rpc_pipefs|ecryptfs|fuse\.(gvfs.*|portal|lxcfs|snapfuse))$/ || /^\/((proc|sys|dev|run|snap)(\/|$)|$|tmp\/)/ { next }
+    type ~ /^(overlay|nsfs|squashfs|rpc_pipefs|ecryptfs|fuse\.(gvfs.*|portal|lxcfs|snapfuse))$/ ||
+      /^\/((proc|sys|dev|run|snap)(\/|$)|$|tmp\/)/ { next }
     /\/(docker|containers|containerd|kubelet|lx[cd]|incus|machines|snapd|schroot)\/|\/pods\// { next }
     !seen[$0]++ { print type, $0 }'
 )
@@ -132,7 +138,10 @@ check_boot_services() (
   units=$(host_units "$(! have ss || host_ports)") || fail_unknown "systemd did not list its units."
   lost=$(echo "$units" | awk -v later=" $* " '
     { name = id = $1; sub(/\.service$/, "", name) }
-    $2 == "manual" && !index(later, " " name " ") && !index(later, " " id " ") { sub(/^[^ ]+ [^ ]+ /, ""); printf "%s (%s), ", id, $0 }')
+    $2 == "manual" && !index(later, " " name " ") && !index(later, " " id " ") {
+      sub(/^[^ ]+ [^ ]+ /, "")
+      printf "%s (%s), ", id, $0
+    }')
   [ -z "$lost" ] || die "Running, but would not start at boot: ${lost%, }."
 )
 
@@ -221,7 +230,10 @@ check_space() (
     awk -v bytes="$free_bytes_min" -v percent="$used_percent_max" -v inodes="$free_inodes_min" '
       seen[$3 " " $6]++ { next }
       { at = substr($0, index($0, "/")) }
-      $1 * $2 < bytes && 100 * $2 < (100 - percent) * $3 { printf "%s has only %d MB of free space.\n", at, $1 * $2 / 1000000; full = 1 }
+      $1 * $2 < bytes && 100 * $2 < (100 - percent) * $3 {
+        printf "%s has only %d MB of free space.\n", at, $1 * $2 / 1000000
+        full = 1
+      }
       $4 && $5 < inodes { print at " has only " $5 " free inodes."; full = 1 }
       END { exit NR ? full : 2 }' || { [ $? = 2 ] && fail_unknown "The free space could not be read."; }
 )

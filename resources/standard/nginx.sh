@@ -22,16 +22,24 @@ nginx_certificates() (
         else if ($1 == "include" && depth < files) {
           pattern = full($2); gsub(/[.+?()]/, ".", pattern); gsub(/\*/, "[^/]*", pattern)
           for (f = 1; f <= files; f++) if (order[f] ~ "^" pattern "$") walk(order[f], depth + 1) }
-        else if ($1 == "listen" && /[ \t]ssl([ \t]|$)/ && !/proxy_protocol/) { print "tls=" $2; at[block] = at[block] " " $2 }
+        else if ($1 == "listen" && /[ \t]ssl([ \t]|$)/ && !/proxy_protocol/) {
+          print "tls=" $2
+          at[block] = at[block] " " $2
+        }
         else if ($1 == "server_name") { $1 = ""; names[block] = names[block] $0 }
         else if ($1 ~ /ssl_(client|trusted)_certificate$/) print "CA=" full($2)
         else if ($1 ~ /ssl_certificate$/) certificate[block, use, ++certificates[block, use]] = full($2)
         else if ($1 ~ /ssl_certificate_key$/ && $2 !~ /[$:]/) key[block, use, ++keys[block, use]] = full($2) } }
     function show(from, use, rest,  n) {
-      for (n = 1; n <= certificates[from, use]; n++) if (certificate[from, use, n] !~ /[$:]/) print use "=" certificate[from, use, n] "|" key[from, use, n] rest }
+      for (n = 1; n <= certificates[from, use]; n++)
+        if (certificate[from, use, n] !~ /[$:]/) print use "=" certificate[from, use, n] "|" key[from, use, n] rest
+    }
     sub(/^# configuration file /, "") { sub(/:$/, ""); order[++files] = $0; next }
     { sub(/#.*/, ""); gsub(/;/, "\n"); gsub(/[{}]/, " &\n"); text[order[files]] = text[order[files]] " " $0 }
     END { base = order[1]; sub(/[^\/]*$/, "", base); walk(order[1], 0)
       for (b = 1; b <= blocks; b++) {
-        show(b in at && !certificates[b, "server"] ? around[b] : b, "server", "|" at[b] "|" names[b]); show(b, "client") } }'
+        show(b in at && !certificates[b, "server"] ? around[b] : b, "server", "|" at[b] "|" names[b])
+        show(b, "client")
+      }
+    }'
 )

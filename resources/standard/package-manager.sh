@@ -33,7 +33,10 @@ with_proxy() (
 package_wait() (
   limit=${lock_seconds:-300} waited=0
   while holder=$(lslocks -rno COMMAND,PID,PATH 2>/dev/null |
-    awk '$3 ~ /\/((dpkg|apt\/lists|apt\/archives)\/lock(-frontend)?|\.rpm\.lock)$/ { print $1 " (process " $2 ")"; exit }' | grep .); do
+    awk '$3 ~ /\/((dpkg|apt\/lists|apt\/archives)\/lock(-frontend)?|\.rpm\.lock)$/ {
+      print $1 " (process " $2 ")"
+      exit
+    }' | grep .); do
     [ "$waited" -lt "$limit" ] ||
       die "$holder still holds the package manager's lock after $limit s. Try again when it has finished."
     [ "$waited" != 0 ] || echo "Waiting for $holder to release the package manager's lock."
@@ -159,6 +162,7 @@ package_family() {
     dpkg-query --show --showformat '${Package} ${source:Package} ${Version}\n'
   else
     rpm -qa --qf '%{NAME} %{SOURCERPM} %{VERSION}\n'
-  fi |
-    awk -v names=" $* " 'NF == 3 { from[$1 " " $3] = $2; if (index(names, " " $1 " ")) held[$2] } END { for (p in from) if (from[p] in held) print p }'
+  fi | awk -v names=" $* " '
+    NF == 3 { from[$1 " " $3] = $2; if (index(names, " " $1 " ")) held[$2] }
+    END { for (p in from) if (from[p] in held) print p }'
 }

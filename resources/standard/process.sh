@@ -24,7 +24,10 @@ process_executable() { readlink "/proc/$1/exe" | sed 's/ (deleted)$//; s/\.dpkg-
 # PID [COUNT]. The command line, one word a line, without an interpreter, its options, and COUNT further words.
 process_command() {
   tr '\n\0' ' \n' <"/proc/$1/cmdline" | awk -v count="${2:-0}" '
-    NR == 1 && /(^|[\/-])(python|perl|ruby|node|sh|bash|dash)[0-9.]*$/ { skip = 1; next } skip && /^-/ { next } { skip = 0 } count-- <= 0'
+    NR == 1 && /(^|[\/-])(python|perl|ruby|node|sh|bash|dash)[0-9.]*$/ { skip = 1; next }
+    skip && /^-/ { next }
+    { skip = 0 }
+    count-- <= 0'
 }
 
 process_arguments() { process_command "$1" 1; }

@@ -28,7 +28,10 @@ path_owner() (
     [ -e "$path" ] || die "$path does not exist."
   done
   for path; do path_chain "$path"; done | tr '\n' '\0' | xargs -0 ls -ldn | awk '
-    function allow(user) { if (user == "any" || (user && owner && user != owner)) open = $0; else if (user) owner = user }
+    function allow(user) {
+      if (user == "any" || (user && owner && user != owner)) open = $0
+      else if (user) owner = user
+    }
     FILENAME == "/etc/passwd" { split($0, f, ":"); id[f[1]] = f[3]; members[f[4]] = members[f[4]] "," f[1]; next }
     FILENAME == "/etc/group" { split($0, f, ":"); members[f[3]] = members[f[3]] "," f[4]; next }
     { seen = 1; allow($3 + 0) }

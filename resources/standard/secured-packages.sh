@@ -71,7 +71,8 @@ deb_repack() (
   done >"$tree.edited" 3>"$tree/DEBIAN/conffiles"
   dpkg-query --listfiles "$1" >"$tree.all" || exit
   # Folders with contents come as parents, because /lib and /bin may be links by now.
-  awk '/^\/[^.]/ { all[$0]; sub(/\/[^\/]*$/, ""); parent[$0] } END { for (path in all) if (!(path in parent)) print path }' "$tree.all" |
+  awk '/^\/[^.]/ { all[$0]; sub(/\/[^\/]*$/, ""); parent[$0] }
+    END { for (path in all) if (!(path in parent)) print path }' "$tree.all" |
     grep -vxFf "$tree.edited" | while read -r path; do
     if [ -e "$path" ] || [ -L "$path" ]; then printf '%s\n' "${path#/}"; fi
   done >"$tree.list"

@@ -82,16 +82,27 @@ service_last_log() (
 # Prints the program's own error from its last start, which a usage text or stack trace may have pushed out of sight.
 service_error() (
   service_last_log "$@" | awk '
-    function field(key) { return match(error, "\"" key "\":\"([^\"\\\\]|\\\\.)*") ? substr(error, RSTART + length(key) + 4, RLENGTH - length(key) - 4) : "" }
+    function field(key) {
+      return match(error, "\"" key "\":\"([^\"\\\\]|\\\\.)*") \
+        ? substr(error, RSTART + length(key) + 4, RLENGTH - length(key) - 4) : ""
+    }
     /^[ \t]|^$/ || usage { next }
     { line = tolower($0) }
     line ~ /^usage/ && last != "" { error = last; usage = 1; next }
-    { last = $0; rank = line ~ /fatal|panic|emerg|\[alert/ ? 3 : $0 ~ /ERROR|Error:|"level":"error"/ ? 2 : line ~ /error|fail|invalid|unknown|denied|cannot|mismatch|exceeded/ }
+    {
+      last = $0
+      rank = line ~ /fatal|panic|emerg|\[alert/ ? 3 \
+        : $0 ~ /ERROR|Error:|"level":"error"/ ? 2 \
+        : line ~ /error|fail|invalid|unknown|denied|cannot|mismatch|exceeded/
+    }
     line ~ /address already in use|no space left/ { rank = 4 }
     rank > best || rank == 1 && best == 1 { best = rank; error = $0 }
     END {
       if (error == "") error = last
-      if (field("msg") != "" && field("error") != "") { error = field("msg") ": " field("error"); gsub(/\\"/, "\"", error) }
+      if (field("msg") != "" && field("error") != "") {
+        error = field("msg") ": " field("error")
+        gsub(/\\"/, "\"", error)
+      }
       gsub(/"(level|ts|caller)":"?[^",]*"?,|,"stacktrace":.*"/, "", error)
       if (error != "") print "It reported: " substr(error, 1, 320)
     }'

@@ -14,7 +14,8 @@ json_flatten() {
     function utf8(c) {
       if (c < 128) return c < 32 ? " " : sprintf("%c", c)
       if (c < 2048) return sprintf("%c%c", 192 + int(c / 64), 128 + c % 64)
-      return c >= 55296 && c < 57344 ? "?" : sprintf("%c%c%c", 224 + int(c / 4096), 128 + int(c / 64) % 64, 128 + c % 64)
+      return c >= 55296 && c < 57344 ? "?" \
+        : sprintf("%c%c%c", 224 + int(c / 4096), 128 + int(c / 64) % 64, 128 + c % 64)
     }
     function decode(s,  out, at, c, i) {
       while ((at = index(s, "\\"))) {
@@ -29,7 +30,11 @@ json_flatten() {
         rest = substr(rest, RSTART)
         if (!match(rest, /^("([^"\\]|\\.)*"|[][{},]|-?[0-9][-+.0-9eE]*|true|false|null)/)) { depth = 1; exit }
         word = substr(rest, 1, RLENGTH); rest = substr(rest, RLENGTH + 1)
-        if (word == "{" || word == "[") { path[depth + 1] = depth ? path[depth] key[depth] "." : ""; key[++depth] = 0; naming = map[depth] = word == "{" }
+        if (word == "{" || word == "[") {
+          path[depth + 1] = depth ? path[depth] key[depth] "." : ""
+          key[++depth] = 0
+          naming = map[depth] = word == "{"
+        }
         else if (word == "}" || word == "]") { depth--; naming = 0 }
         else if (word == ",") { if (!(naming = map[depth])) key[depth]++ }
         else {
@@ -51,7 +56,10 @@ yaml_flatten() {
       return s
     }
     function take(pattern,  word) {
-      if (match(text = trim(text), "^(" quoted ")") || match(text, pattern)) { word = substr(text, 1, RLENGTH); text = trim(substr(text, RLENGTH + 1)) }
+      if (match(text = trim(text), "^(" quoted ")") || match(text, pattern)) {
+        word = substr(text, 1, RLENGTH)
+        text = trim(substr(text, RLENGTH + 1))
+      }
       return scalar(word)
     }
     function flow(at,  map, n, name, before) {
@@ -88,7 +96,9 @@ yaml_flatten() {
     { flush()
       while (match(line, /^-( +|$)/)) { enter(column + 0.5, ""); column += RLENGTH; line = substr(line, RLENGTH + 1) }
       if (match(line, "^(" quoted ") *:") || (line !~ "^[[{\"" q "]" && match(line, /:([ \t]|$)/))) {
-        name = substr(line, 1, RSTART + RLENGTH - 1); line = trim(substr(line, RSTART + RLENGTH)); sub(/:[ \t]?$/, "", name)
+        name = substr(line, 1, RSTART + RLENGTH - 1)
+        line = trim(substr(line, RSTART + RLENGTH))
+        sub(/:[ \t]?$/, "", name)
         enter(column, scalar(name))
       }
       sub(/^[&!][^ ]* */, "", line); text = line }

@@ -55,7 +55,8 @@ unit_lines() (
   unit_files | xargs -rd '\n' awk -v id="$unit_id" -v host="$(uname -n)" '
     BEGIN {
       is["n"] = id; sub(/\.service$/, "", id); is["N"] = id; split(id, part, "@"); is["p"] = part[1]; is["i"] = part[2]
-      is["H"] = host; sub(/\..*/, "", host); is["l"] = host; is["S"] = "/var/lib"; is["E"] = "/etc"; is["t"] = "/run"; is["%"] = "%"
+      is["H"] = host; sub(/\..*/, "", host); is["l"] = host
+      is["S"] = "/var/lib"; is["E"] = "/etc"; is["t"] = "/run"; is["%"] = "%"
     }
     { sub(/^[ \t]+/, ""); sub(/[ \t\r]+$/, "") }
     /^[#;]/ { next }
@@ -63,7 +64,10 @@ unit_lines() (
     { $0 = held $0; held = "" }
     /^\[/ { section = $0 }
     section == "[Service]" && sub(/[ \t]*=[ \t]*/, "=") {
-      for (out = ""; (at = index($0, "%")); $0 = substr($0, at + 2)) { c = substr($0, at + 1, 1); out = out substr($0, 1, at - 1) (c in is ? is[c] : "%" c) }
+      for (out = ""; (at = index($0, "%")); $0 = substr($0, at + 2)) {
+        c = substr($0, at + 1, 1)
+        out = out substr($0, 1, at - 1) (c in is ? is[c] : "%" c)
+      }
       print out $0
     }' || fail_unknown "The files of the service $unit cannot be read."
 )
@@ -96,7 +100,8 @@ unit_words() {
     function emit(word, expand,  out) {
       if (expand && word ~ /^\$[A-Za-z_0-9]+$/) return words(value[substr(word, 2)], 0)
       while (expand && match(word, /\$[{][A-Za-z_0-9]+[}]/)) {
-        out = out substr(word, 1, RSTART - 1) value[substr(word, RSTART + 2, RLENGTH - 3)]; word = substr(word, RSTART + RLENGTH)
+        out = out substr(word, 1, RSTART - 1) value[substr(word, RSTART + 2, RLENGTH - 3)]
+        word = substr(word, RSTART + RLENGTH)
       }
       print out word
     }
@@ -109,7 +114,12 @@ unit_words() {
         else word = word c
       }
     }
-    BEGIN { for (n = split(ENVIRON["variables"], line, "\n"); n; n--) { at = index(line[n], "="); value[substr(line[n], 1, at - 1)] = substr(line[n], at + 1) } }
+    BEGIN {
+      for (n = split(ENVIRON["variables"], line, "\n"); n; n--) {
+        at = index(line[n], "=")
+        value[substr(line[n], 1, at - 1)] = substr(line[n], at + 1)
+      }
+    }
     { words($0, expands) }'
 }
 

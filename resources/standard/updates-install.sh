@@ -12,7 +12,12 @@ updates_left() (
     { now = ($1 in has) ? has[$1] "" : "-" }
     now != $2 && now != $3 { changed = changed ", " $1 (now == "-" ? " was removed" : " is now " now) }
     now != $3 || partly[$1] { print }
-    END { if (changed) { print "This host has changed since the plan was created: " substr(changed, 3) ". Create a new plan." | "cat >&2"; exit 1 } }'
+    END {
+      if (changed) {
+        print "This host has changed since the plan was created: " substr(changed, 3) ". Create a new plan." | "cat >&2"
+        exit 1
+      }
+    }'
 )
 
 # UPDATES. Prints them as arguments for the package manager.

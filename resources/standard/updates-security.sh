@@ -22,7 +22,11 @@ apt_classify() (
     newer { sub(/^ *[^ ]+/, ""); $1 = $1
       if ($0 in secures) fixed[name]
       if (candidate && ($0 in origin) && (origin[$0] in classifies)) known[name] }
-    END { for (id in name_of) if (name_of[id] in fixed) print id, "security"; else if (!(name_of[id] in known)) print id, "unclassified" }'
+    END {
+      for (id in name_of)
+        if (name_of[id] in fixed) print id, "security"
+        else if (!(name_of[id] in known)) print id, "unclassified"
+    }'
 )
 
 # Reads "NAME ARCHITECTURE VERSION REPOSITORY", and marks those whose repository publishes no advisories.

@@ -95,7 +95,10 @@ dnf_updates() (
   plan=$("$@" --assumeno --setopt=best=0 ${names:+"--exclude=$names"} upgrade $only 2>&1) ||
     case $plan in *'Operation aborted'*) ;; *) die "$plan" ;; esac
   echo "$plan" | awk '!/^ / { wanted = /^(Upgrading|Installing).*:$/; row = ""; next }
-    wanted && (row != "" || /^ [^ ]/) && split(row = row " " $0, cell, " ") >= 6 { print cell[1], cell[2], cell[3], "ready"; row = "" }'
+    wanted && (row != "" || /^ [^ ]/) && split(row = row " " $0, cell, " ") >= 6 {
+      print cell[1], cell[2], cell[3], "ready"
+      row = ""
+    }'
 )
 
 zypper_updates() (
@@ -119,7 +122,9 @@ zypper_updates() (
     echo "$fixed"
     cat "$pins/xml"
   } | awk '
-    function field(key) { return match($0, " " key "=\"[^\"]*") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 3) : "" }
+    function field(key) {
+      return match($0, " " key "=\"[^\"]*") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 3) : ""
+    }
     NF > 2 && $(NF - 1) == "<" { fixed[$(NF - 2)] }
     /<to-/ { wanted = /<to-(upgrade|install)/ }
     /<update .*kind="package"/ || (wanted && /<solvable .*(type|kind)="package"/) {
@@ -145,7 +150,8 @@ updates_pending() (
   esac >"$pins/marks" || exit
   package_lines <"$pins/marks" |
     awk 'NR == FNR { from[$1] = $2; next } { is[$1, $3] } $3 == "ready" || !($1 in to) { to[$1] = $2 }
-    END { for (name in to) printf "%s=%s %s %s%s\n", ((name, "ready") in is) ? "ready" : ((name, "blocked") in is) ? "blocked" : "held",
+    END { for (name in to) printf "%s=%s %s %s%s\n",
+      ((name, "ready") in is) ? "ready" : ((name, "blocked") in is) ? "blocked" : "held",
       name, (name in from) ? from[name] : "-", to[name], ((name, "security") in is) ? " security" : ""
       for (name in to) if (asks && ((name, "unclassified") in is) && ((name, "ready") in is)) print "unclassified=" name
     }' asks="${q_security_only-}" "$pins/installed" - | sort

@@ -104,7 +104,10 @@ find_galera() (
     printf '%s\n' "$options"
     provider_options
   } | awk -F = -v data="$(readlink "/proc/$(service_pid)/cwd")" '
-    BEGIN { use["ssl-cert"] = "server"; use["ssl-ca"] = "CA"; use["socket.ssl_cert"] = "peer"; use["socket.ssl_ca"] = "peer CA" }
+    BEGIN {
+      use["ssl-cert"] = "server"; use["ssl-ca"] = "CA"
+      use["socket.ssl_cert"] = "peer"; use["socket.ssl_ca"] = "peer CA"
+    }
     $1 in use && $2 != "" { file[$1] = ($2 ~ /^\// ? "" : data "/") $2 }
     END { for (name in file) print "certificate=" use[name] "|" file[name] }' | sort
 )

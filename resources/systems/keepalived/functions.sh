@@ -68,7 +68,9 @@ vrrp_ask_owner() {
 
 vrrp_handed_over() {
   vrrp_each vrrp_ask_owner | awk -F = '$2 == "here" { print "This node still has the address " $1 "."; bad = 1 }
-    $2 ~ /^(silent|fails|unknown)/ { print "No other node serves at " $1 "."; bad = 1 } $2 ~ /^(responds|declines)/ { good = 1 } END { exit bad || !good }'
+    $2 ~ /^(silent|fails|unknown)/ { print "No other node serves at " $1 "."; bad = 1 }
+    $2 ~ /^(responds|declines)/ { good = 1 }
+    END { exit bad || !good }'
 }
 
 vrrp_hand_over() (
@@ -399,14 +401,18 @@ haproxy_routes() {
     $1 ~ /^server(-template)?$/ { filled[name] = 1 }
     $1 == "default_backend" || ($1 == "use_backend" && NF == 2 && !/%/) { fallback[n] = $2; next }
     $1 == "use_backend" { to[n] = to[n] " to:" $2 }
-    /^[ \t]*(tcp-request .*reject|monitor-uri|http-request (return|redirect).* (if|unless) )/ { if (/reject/) guarded[n] = 1; else partial[n] = 1 }
+    /^[ \t]*(tcp-request .*reject|monitor-uri|http-request (return|redirect).* (if|unless) )/ {
+      if (/reject/) guarded[n] = 1
+      else partial[n] = 1
+    }
     $1 == "stats" || /prometheus-exporter/ { stats[n] = partial[n] = 1 }
     END { for (n in binds) for (b = split(binds[n], bind, ","); b > 1; b--) {
       port = address = bind[b]; sub(/.*:/, "", port); sub(/-.*/, "", port); gsub(/^ipv[46]@|[][]|:[^:]*$/, "", address)
       if (port !~ /^[0-9]+$/ || address ~ /@/) continue
       if (address !~ /^([0-9.]+|.*:.*)$/ || address ~ /^(0\.0\.0\.0|::)$/) address = "*"
       open = fallback[n] in filled
-      facts = (free[n] ? "transparent" : "bind") to[n] (open ? " to:" fallback[n] : stats[n] && to[n] == "" ? " stats" : "")
+      facts = (free[n] ? "transparent" : "bind") to[n] \
+        (open ? " to:" fallback[n] : stats[n] && to[n] == "" ? " stats" : "")
       if (guarded[n] || (!open && (to[n] != "" || partial[n]))) facts = facts " selective"
       for (f = split(facts, fact, " "); f; f--) print address, port, fact[f] } }'
 }
@@ -429,7 +435,9 @@ haproxy_backends() (
     curl -q -s -m 1 --noproxy '*' --unix-socket "$socket" telnet://localhost | awk -F , '
     NR == 1 || NF < 18 || $2 == "FRONTEND" { next }
     $2 != "BACKEND" { servers[$1] = 1; if ($18 ~ /^UP/) checked[$1] = 1; next }
-    servers[$1] { print "backend:" $1 "=" ($18 !~ /^UP/ ? "down" ($8 > 0 ? "-in-use" : "") : checked[$1] ? "up" : "unchecked") }'
+    servers[$1] {
+      print "backend:" $1 "=" ($18 !~ /^UP/ ? "down" ($8 > 0 ? "-in-use" : "") : checked[$1] ? "up" : "unchecked")
+    }'
 )
 
 # PROGRAM. Prints one directive a line, after "base FILE".
@@ -501,7 +509,9 @@ proxy_can_listen() (
 # Prints USE=FILE|KEY|LISTENERS|NAMES for each certificate, and tls=ADDRESS for each listener that serves one.
 haproxy_certificates() {
   haproxy_configuration | awk '
-    function show(use, base, path, names) { if (path ~ /^[^#@]/) print use "|" (path ~ /^\// ? "" : base "/") path "|" at "|" names }
+    function show(use, base, path, names) {
+      if (path ~ /^[^#@]/) print use "|" (path ~ /^\// ? "" : base "/") path "|" at "|" names
+    }
     $1 == "crt-base" { certificates = $2 } $1 == "ca-base" { authorities = $2 }
     { at = "" }
     $1 == "bind" && /[ \t]ssl([ \t]|$)/ && !/accept-proxy/ { at = $2; print "tls|" at }
@@ -509,7 +519,11 @@ haproxy_certificates() {
         if ($i == "crt") show($1 ~ /server/ ? "client" : "server", certificates, $(i + 1))
         else if ($i ~ /^ca-(verify-)?file$/) show("CA", authorities, $(i + 1))
         else if ($i == "crt-list") {
-          while ((getline line <$(i + 1)) > 0) { split(line, word); sub(/^[ \t]*[^ \t]*([ \t]*\[.*\])?/, "", line); show("server", certificates, word[1], line) }
+          while ((getline line <$(i + 1)) > 0) {
+            split(line, word)
+            sub(/^[ \t]*[^ \t]*([ \t]*\[.*\])?/, "", line)
+            show("server", certificates, word[1], line)
+          }
           close($(i + 1)) } }' |
     while IFS='|' read -r use path listeners names; do
       set -- "$path"

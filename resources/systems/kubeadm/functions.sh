@@ -187,7 +187,10 @@ kubeadm_facts() (
     "kubelet-server=$server" "kubelet-port=$(echo "$options" | value_of healthzPort)" \
     "packages=$(for name in kubelet kubeadm kubectl; do package_of "$(command -v "$name")" 2>/dev/null; done | xargs)"
   for file in /etc/kubernetes/*.y*ml; do
-    awk '/^---/ { if (wanted) exit; text = "" } { text = text $0 "\n" } /^kind: *UpgradeConfiguration/ { wanted = 1 } END { if (wanted) print text }' "$file"
+    awk '/^---/ { if (wanted) exit; text = "" }
+      { text = text $0 "\n" }
+      /^kind: *UpgradeConfiguration/ { wanted = 1 }
+      END { if (wanted) print text }' "$file"
   done 2>/dev/null | yaml_flatten | awk -F = '/\.patches\.directory=/ { print "patches=" $2 }
     /\.ignorePreflightErrors\./ && !seen[$2]++ { print "ignore-preflight-errors=" (list = list (list ? "," : "") $2) }'
   {
@@ -280,7 +283,11 @@ has_other_node() {
   observe_list kube get nodes -l "$1" -o go-template='{{range .items}}{{.metadata.name}}{{range .spec.taints}}{{
     if ne .effect "PreferNoSchedule"}} {{.key}}{{end}}{{end}}{{"\n"}}{{end}}' |
     awk -v own="$node_name" -v tolerated=" $2 " '
-    $1 != own { for (n = 2; n <= NF; n++) if (!index(tolerated, " " $n " ") && !index(tolerated, " * ")) next; found = 1 } END { exit !found }'
+      $1 != own {
+        for (n = 2; n <= NF; n++) if (!index(tolerated, " " $n " ") && !index(tolerated, " * ")) next
+        found = 1
+      }
+      END { exit !found }'
 }
 
 # A dry run evicts each pod by itself, so it misses a budget that waits for a pod which no other node can take.
@@ -357,7 +364,8 @@ with_manifest_proxy() (
   unset http_proxy https_proxy ftp_proxy all_proxy no_proxy HTTP_PROXY HTTPS_PROXY FTP_PROXY ALL_PROXY NO_PROXY
   while read -r pair; do [ -z "$pair" ] || export "${pair?}"; done <<LINES
 $(! is_control_plane || yaml_flatten </etc/kubernetes/manifests/kube-apiserver.yaml |
-    awk -F = '/\.env\.[0-9]*\.name=/ { name = $2 } /\.env\.[0-9]*\.value=/ && tolower(name) ~ /^[a-z]*_proxy$/ { sub(/[^=]*/, name); print }')
+    awk -F = '/\.env\.[0-9]*\.name=/ { name = $2 }
+      /\.env\.[0-9]*\.value=/ && tolower(name) ~ /^[a-z]*_proxy$/ { sub(/[^=]*/, name); print }')
 LINES
   "$@"
 )
@@ -399,9 +407,16 @@ present_manifests() (
 
 # KEPT PRESENT. Prints the lines of the second that the first lacks, whatever their place in a list.
 lines_lost() {
-  printf '%s\n' "$1" = "$2" |
-    awk '$0 == "=" { second = 1; next } { at = index($0, "="); key = substr($0, 1, at - 1) "."; gsub(/\.[0-9]+\./, ".", key)
-    line = substr(key, 1, length(key) - 1) substr($0, at) } !second { kept[line] } second && at && !(line in kept) { print line }'
+  printf '%s\n' "$1" = "$2" | awk '
+    $0 == "=" { second = 1; next }
+    {
+      at = index($0, "=")
+      key = substr($0, 1, at - 1) "."
+      gsub(/\.[0-9]+\./, ".", key)
+      line = substr(key, 1, length(key) - 1) substr($0, at)
+    }
+    !second { kept[line] }
+    second && at && !(line in kept) { print line }'
 }
 
 # Values may be secret, so this prints only the names of flags and fields.
@@ -436,7 +451,8 @@ check_kubelet_settings() (
     [ ! -f "$file" ] || shared=$(
       printf '%s\n' "$shared"
       flatten_file "$file" |
-        awk '/^[0-9]+\.path=/ { path = substr($0, index($0, "=") + 2); gsub("/", ".", path) } { sub(/^[0-9]+\.value/, path); print }'
+        awk '/^[0-9]+\.path=/ { path = substr($0, index($0, "=") + 2); gsub("/", ".", path) }
+          { sub(/^[0-9]+\.value/, path); print }'
     )
   done
   lost=$(lines_lost "$shared" "$(observe cat /var/lib/kubelet/config.yaml | yaml_flatten)" |
@@ -449,9 +465,13 @@ check_kubelet_settings() (
 check_manifest_copies() (
   for file in /etc/kubernetes/manifests/*; do
     [ ! -f "$file" ] || flatten_file "$file" |
-      file=$file awk -F = '{ is[$1] = $2 } END { if ("metadata.name" in is) print is["metadata.namespace"] "/" is["metadata.name"], ENVIRON["file"] }'
-  done |
-    awk '{ pod = $1; sub(/[^ ]* /, "") } pod in first { print first[pod] " and " $0 " both define the pod " pod "."; twice = 1 } { first[pod] = $0 } END { exit twice }'
+      file=$file awk -F = '{ is[$1] = $2 }
+        END { if ("metadata.name" in is) print is["metadata.namespace"] "/" is["metadata.name"], ENVIRON["file"] }'
+  done | awk '
+    { pod = $1; sub(/[^ ]* /, "") }
+    pod in first { print first[pod] " and " $0 " both define the pod " pod "."; twice = 1 }
+    { first[pod] = $0 }
+    END { exit twice }'
 )
 
 check_removed_apis() (
@@ -459,8 +479,10 @@ check_removed_apis() (
   server=$(observe own_api) # each API server has its own record, so the balancer will not do
   used=$(observe kube --server "$server" get --raw /metrics |
     awk -F '"' -v minor="$(minor_of "$target_version")" '/^apiserver_requested_deprecated_apis[{].* 1$/ {
-    for (n = 1; n < NF; n += 2) { name = $n; gsub(/.*[{,]|=/, "", name); is[name] = $(n + 1) }
-    if (split(is["removed_release"], part, ".") && part[2] <= minor + 0) print is["group"] "/" is["version"], is["resource"] }' | joined)
+      for (n = 1; n < NF; n += 2) { name = $n; gsub(/.*[{,]|=/, "", name); is[name] = $(n + 1) }
+      if (split(is["removed_release"], part, ".") && part[2] <= minor + 0)
+        print is["group"] "/" is["version"], is["resource"]
+    }' | joined)
   [ -z "$used" ] ||
     die "Since this API server started, clients have used APIs that Kubernetes $target_version no longer has: $used."
 )

@@ -270,14 +270,18 @@ patroni_listed() {
       priority = v[m "tags.failover_priority"] == "" ? 1 : v[m "tags.failover_priority"] + 0
       barred = priority <= 0 || (v[m "tags.nofailover"] v[m "tags.noloadbalance"]) !~ /^(false)*$/
       sub(/\/patroni$/, "", v[m "api_url"])
-      print (v[m "role"] ~ /leader/ ? 0 : barred ? 3 : v[m "role"] == "replica" ? 2 : 1), priority, (v[m "api_url"] == "" ? "-" : v[m "api_url"]),
+      print (v[m "role"] ~ /leader/ ? 0 : barred ? 3 : v[m "role"] == "replica" ? 2 : 1), priority,
+        (v[m "api_url"] == "" ? "-" : v[m "api_url"]),
         v[m "host"] ":" v[m "port"], v[m "name"] } }'
 }
 
 # URL. Prints the names of those that stream from this member.
 patroni_followers() {
   patroni_api -f --url "$1/patroni" | json_flatten | awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
-    END { for (i = 0; (r = "replication." i ".") "state" in v; i++) if (v[r "state"] == "streaming") print v[r "application_name"] }'
+    END {
+      for (i = 0; (r = "replication." i ".") "state" in v; i++)
+        if (v[r "state"] == "streaming") print v[r "application_name"]
+    }'
 }
 
 patroni_in_sync() { patroni_api -f -o /dev/null --url "$1/replica?lag=$max_lag"; }
@@ -461,7 +465,8 @@ postgres_error() (
     grep -vE \
       'the database system is|terminating |connection to|could not (connect|receive|send)|authentication|no pg_hba' |
     awk '/LOG: +(invalid|unrecognized|syntax error|could not bind)/ { detail = $0; sub(/.*LOG: +/, ": ", detail) }
-      sub(/.*(FATAL|PANIC|CRITICAL)(: +|,[0-9A-Z]*,)/, "") { error = $0 detail; detail = "" } END { print substr(error, 1, 400) }'
+      sub(/.*(FATAL|PANIC|CRITICAL)(: +|,[0-9A-Z]*,)/, "") { error = $0 detail; detail = "" }
+      END { print substr(error, 1, 400) }'
 )
 
 # Patroni keeps running when PostgreSQL does not start.
