@@ -129,7 +129,8 @@ etcd_snapshot_test() {
   etcd_snapshot restore "$work/snapshot" --data-dir "$work/data" "$@"
   said=$(unshare --net --pid --fork --kill-child timeout "$start_seconds" sh -ec '
     ip link set lo up
-    nice setpriv --reuid "$1" --regid "$(id -g "$1")" --init-groups --no-new-privs env -i "$2" --data-dir "$3" --quota-backend-bytes=-1 &
+    nice setpriv --reuid "$1" --regid "$(id -g "$1")" --init-groups --no-new-privs \
+      env -i "$2" --data-dir "$3" --quota-backend-bytes=-1 &
     ask() { path=$1; shift; curl -q -fs -m 60 --noproxy "*" "$@" "http://127.0.0.1:2379/$path"; }
     until ask metrics | grep -q "^etcd_server_has_leader 1"; do kill -0 $! 2>/dev/null; sleep 0.2; done
     ask v3/kv/range -d "{\"key\": \"AA==\", \"range_end\": \"AA==\", \"count_only\": true}" || true

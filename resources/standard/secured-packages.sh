@@ -156,6 +156,7 @@ for name in sys.argv[2:]:
     except metadata.PackageNotFoundError: continue
     if not found.read_text("RECORD") or str(found.locate_file("")).startswith("/usr/lib/python3/"): continue
     paths = [os.path.abspath(found.locate_file(file)) for file in found.files]
-    lines = {"names": [name], "versions": [name + " " + found.version], "files": [path[1:] for path in paths if os.path.lexists(path)]}
+    lines = {"names": [name], "versions": [name + " " + found.version],
+             "files": [path[1:] for path in paths if os.path.lexists(path)]}
     print("\n".join(lines[sys.argv[1]]))' "$@"
 }

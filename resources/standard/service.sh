@@ -157,7 +157,9 @@ service_startable() (
   esac
   [ -z "$(service_property RootDirectory "$name")$(service_property RootImage "$name")" ] || exit 0
   systemctl show -p ExecStartPre,ExecStart,EnvironmentFiles,WorkingDirectory -- "$name" |
-    sed -n 's|^Exec[A-Za-z]*={ path=\(/[^;]*\) ; .*ignore_errors=no.*|-x \1|p; s|^EnvironmentFiles*=\([^*?]*\) (ignore_errors=no)|-e \1|p; s|^WorkingDirectory=/|-d /|p' |
+    sed -n 's|^Exec[A-Za-z]*={ path=\(/[^;]*\) ; .*ignore_errors=no.*|-x \1|p
+      s|^EnvironmentFiles*=\([^*?]*\) (ignore_errors=no)|-e \1|p
+      s|^WorkingDirectory=/|-d /|p' |
     while read -r kind path; do
       case $path in /run/*) continue ;; "${program-}") ! is_occasion install || continue ;; esac
       test "$kind" "$path" || [ "$(id -u)" != 0 ] ||

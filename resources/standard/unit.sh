@@ -46,7 +46,8 @@ unit_lines() (
     systemctl show \
       -p ExecStart,Environment,EnvironmentFiles,UnsetEnvironment,User,Group,SupplementaryGroups,WorkingDirectory \
       -- "$unit" |
-      sed 's/^ExecStart=.* argv\[\]=\(.*\) ; ignore_errors.*/ExecStart=\1/; s/^\(EnvironmentFile\)s=\(.*\) (ignore_errors=yes)$/\1=-\2/
+      sed 's/^ExecStart=.* argv\[\]=\(.*\) ; ignore_errors.*/ExecStart=\1/
+        s/^\(EnvironmentFile\)s=\(.*\) (ignore_errors=yes)$/\1=-\2/
         s/^\(EnvironmentFile\)s=\(.*\) (ignore_errors=no)$/\1=\2/'
     exit
   fi

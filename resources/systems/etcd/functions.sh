@@ -58,7 +58,8 @@ metrics() {
 # with any message.
 reports_damage() {
   awk '/Was the raft log corrupted|wal(pb)?: (crc mismatch|max entry size)/ { found = 1 }
-    /open database.*(invalid database|checksum error|file size too small)|backend from snapshot.*failed to find database/ { found = 1 }
+    /open database.*(invalid database|checksum error|file size too small)/ { found = 1 }
+    /backend from snapshot.*failed to find database/ { found = 1 }
     /^panic: |^unexpected fault address/ { crashed = 1 }
     crashed && /bbolt.*freepages/ { found = 1 }
     END { exit !found }'

@@ -302,8 +302,8 @@ proxy_state() (
 # RESULTS, as ADDRESS=RESULT lines. Fails with a sentence for each failure.
 proxy_failures() {
   case $1 in *=silent:* | *=fails:*) ;; *) return 0 ;; esac
-  echo "$1" |
-    sed -n 's/^\(.*\)=silent:\(.*\)/\1=fails:\2 does not respond/; s/^\(.*\)=fails:\([0-9]*\) \(.*\)/The proxy for \1 \3 on port \2./p'
+  echo "$1" | sed -n 's/^\(.*\)=silent:\(.*\)/\1=fails:\2 does not respond/
+    s/^\(.*\)=fails:\([0-9]*\) \(.*\)/The proxy for \1 \3 on port \2./p'
   return 1
 }
 

@@ -148,7 +148,8 @@ addresses_of() (
 # COMPONENT PORT
 health_url() {
   manifest_flag "$1" bind-address 127.0.0.1 |
-    sed "s/^0\.0\.0\.0\$/127.0.0.1/; s/^::\$/::1/; s/.*:.*/[&]/; s|.*|https://&:$(manifest_flag "$1" secure-port "$2")/healthz|"
+    sed "s/^0\.0\.0\.0\$/127.0.0.1/; s/^::\$/::1/; s/.*:.*/[&]/
+      s|.*|https://&:$(manifest_flag "$1" secure-port "$2")/healthz|"
 }
 
 # Prints nothing while a manifest is being replaced, so that the earlier findings stay in use.
@@ -273,9 +274,11 @@ evict_pods() {
 budgets() {
   observe_list kube get poddisruptionbudgets -A \
     -o go-template='{{range .items}}{{if .spec.selector}}{{.metadata.namespace}} {{.metadata.name}} {{
-    .status.disruptionsAllowed}} {{lt .status.currentHealthy .status.expectedPods}} !quorate/none{{range $key, $value := .spec.selector.matchLabels}},{{
-    $key}}={{$value}}{{end}}{{range .spec.selector.matchExpressions}},{{if eq .operator "DoesNotExist"}}!{{end}}{{.key}}{{if .values}} {{
-    if eq .operator "NotIn"}}not{{end}}in ({{range $at, $value := .values}}{{if $at}},{{end}}{{$value}}{{end}}){{end}}{{end}}{{"\n"}}{{end}}{{end}}'
+    .status.disruptionsAllowed}} {{lt .status.currentHealthy .status.expectedPods}} !quorate/none{{
+    range $key, $value := .spec.selector.matchLabels}},{{$key}}={{$value}}{{end}}{{
+    range .spec.selector.matchExpressions}},{{if eq .operator "DoesNotExist"}}!{{end}}{{.key}}{{if .values}} {{
+    if eq .operator "NotIn"}}not{{end}}in ({{range $at, $value := .values}}{{if $at}},{{end}}{{$value}}{{end}}){{
+    end}}{{end}}{{"\n"}}{{end}}{{end}}'
 }
 
 # NODE-SELECTOR TOLERATED-KEYS. Affinities and resources are left to the scheduler.
@@ -295,8 +298,9 @@ blocking_budgets() {
   budgets | while read -r namespace name allowed _ selector; do
     pods=$(observe_list kube get pods -n "$namespace" -l "$selector" \
       --field-selector "spec.nodeName=$node_name,status.phase=Running" -o go-template='{{
-      range .items}}{{range .metadata.ownerReferences}}{{.kind}}{{else}}-{{end}} !quorate/none{{range $key, $value := .spec.nodeSelector}},{{$key}}={{
-      $value}}{{end}}{{range .spec.tolerations}} {{or .key "*"}}{{end}}{{"\n"}}{{end}}' |
+      range .items}}{{range .metadata.ownerReferences}}{{.kind}}{{else}}-{{end}} !quorate/none{{
+      range $key, $value := .spec.nodeSelector}},{{$key}}={{$value}}{{end}}{{
+      range .spec.tolerations}} {{or .key "*"}}{{end}}{{"\n"}}{{end}}' |
       grep -v '^DaemonSet \|^Node ') || continue
     if [ "$allowed" = 0 ]; then
       [ -z "$refused" ] || echo "$namespace/$name allows no disruption"
@@ -393,7 +397,9 @@ generated_manifests() (
   configuration=$(node_configuration "$("$program" version -o short | tr -d v)") || exit
   made=$(printf '%s\n' "$configuration" | with_manifest_proxy isolated sh -ec 'cat >config
     mount -t tmpfs tmpfs /etc/kubernetes/manifests
-    for phase in "control-plane all" "etcd local"; do "$0" init phase $phase --config config >log 2>&1 || { grep -v "^To see the stack" log | tail -n 2 >&2; exit 1; }; done
+    for phase in "control-plane all" "etcd local"; do
+      "$0" init phase $phase --config config >log 2>&1 || { grep -v "^To see the stack" log | tail -n 2 >&2; exit 1; }
+    done
     cd /etc/kubernetes/manifests && for file in *.yaml; do echo "${file%.yaml}:"; sed "s/^/  /" "$file"; done' \
     "$program") || exit
   printf '%s\n' "$made" | yaml_flatten

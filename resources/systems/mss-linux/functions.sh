@@ -76,8 +76,10 @@ mss_logs() (
     | "\(.metadata.namespace) \(.metadata.name) \(.spec.containers[].name)"' | while read -r space pod container; do
     api_get "/api/v1/namespaces/$space/pods/$pod/log?container=$container&timestamps=true&sinceSeconds=$seconds&tailLines=$lines_max" \
       </dev/null 2>&1 | TZ=UTC jq -Rr --arg pod "$pod" '
-      (capture("^(?<time>[0-9-]{10}T[0-9:]{8})(?<part>[.][0-9]+)?(Z|(?<sign>[+-])(?<hours>..):(?<minutes>..)) ?(?<text>.*)")
-        | (((.hours // 0 | tonumber) * 60 + (.minutes // 0 | tonumber)) * (if .sign == "-" then -60 else 60 end)) as $offset
+      (capture("^(?<time>[0-9-]{10}T[0-9:]{8})(?<part>[.][0-9]+)?"
+          + "(Z|(?<sign>[+-])(?<hours>..):(?<minutes>..)) ?(?<text>.*)")
+        | (((.hours // 0 | tonumber) * 60 + (.minutes // 0 | tonumber))
+          * (if .sign == "-" then -60 else 60 end)) as $offset
         | "\((.time + "Z" | fromdate) - $offset)\(.part // "") \($pod): \(.text)") // "\(now | floor) \($pod): \(.)"'
   done | LC_ALL=C sort -sn -k 1,1
 )

@@ -165,7 +165,8 @@ patroni_facts() (
       sed -En 's/^(etcd3?|consul|zookeeper|exhibitor|kubernetes|raft)\..*/\1/p' | sort | head -n 1)
     urls=$(printf '%s\n' "$configuration" | sed -En 's/^etcd3?\.(hosts?|hosts\.[0-9]+|url|proxy)=//p' |
       tr -s "\"', " '\n' |
-      sed -E "/^[][]?\$/d; s|[^/]*@||; s|/\$||; /:[0-9]+\$/!s/\$/:2379/; /^https?:/!s|^|$(patroni_option "$dcs.protocol" | grep -x https || echo http)://|")
+      sed -E "/^[][]?\$/d; s|[^/]*@||; s|/\$||; /:[0-9]+\$/!s/\$/:2379/
+        /^https?:/!s|^|$(patroni_option "$dcs.protocol" | grep -x https || echo http)://|")
     : "${etcd_ca_file:=$(patroni_file "$dcs.cacert")}" "${etcd_cert_file:=$(patroni_file "$dcs.cert")}" \
       "${etcd_key_file:=$(patroni_file "$dcs.key")}"
     printf '%s\n' "config-file=$file" "member-name=$(patroni_option name)" "dcs=${dcs%3}" \
@@ -433,13 +434,16 @@ patroni_service() (
       ;;
   esac
   waiting="from pg_stat_activity where wait_event = 'SyncRep' and query_start < now() - interval '$stuck_seconds s'"
-  clients="(select count(*) from pg_stat_activity where backend_type = 'client backend' and application_name <> 'quorate')"
+  clients="(select count(*) from pg_stat_activity
+    where backend_type = 'client backend' and application_name <> 'quorate')"
   facts=$(postgres_query "select unnest(array['Standbys=' || current_setting('synchronous_standby_names'),
     'Commit=' || current_setting('synchronous_commit'), 'ReadOnly=' || current_setting('default_transaction_read_only'),
     'Synchronous=' || (select count(*) from pg_stat_replication where sync_state in ('sync', 'quorum')),
-    'Free=' || current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int - $clients,
+    'Free=' || current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
+      - $clients,
     'Standby=' || pg_is_in_recovery(), 'Clients=' || $clients, 'Limit=' || current_setting('max_connections'),
-    'Fresh=' || (pg_last_xact_replay_timestamp() > now() - interval '$fresh_seconds s'), 'Waiting=' || (select min(pid) $waiting)])") ||
+    'Fresh=' || (pg_last_xact_replay_timestamp() > now() - interval '$fresh_seconds s'),
+    'Waiting=' || (select min(pid) $waiting)])") ||
     {
       [ -e "$data/postmaster.pid" ] || printf '%s\n' "Error=$(postgres_error)"
       exit 1
@@ -679,8 +683,8 @@ postgres_validate() (
       [ "$public" = "$(openssl x509 -noout -pubkey -in "$certificate")" ] ||
       die "The key $secret does not belong to $certificate."
   fi
-  path=$(postgres_query "select replace(current_setting('dynamic_library_path'), '\$libdir', setting) from pg_config where name = 'PKGLIBDIR'") ||
-    path=''
+  path=$(postgres_query "select replace(current_setting('dynamic_library_path'), '\$libdir', setting)
+    from pg_config where name = 'PKGLIBDIR'") || path=''
   [ -n "$path" ] || postgres_unanswered "PostgreSQL cannot be asked about its libraries and pg_hba.conf."
   for name in $(echo "$libraries,$(patroni_option postgresql.parameters.shared_preload_libraries)" | tr ',"' '  ' |
     sed 's|.libdir/||g'); do
@@ -694,15 +698,17 @@ postgres_validate() (
 
 # Prints the settings that wait for a restart with a lower value. A replica cannot use that before the primary does.
 postgres_lowered() {
-  postgres_query "select string_agg(name, ', ') from pg_settings s join (select distinct on (name) * from pg_file_settings order by name, seqno desc) f
-    using (name) where case when f.setting ~ '^[0-9]+$' and name in ('max_connections', 'max_prepared_transactions', 'max_locks_per_transaction',
-    'max_worker_processes', 'max_wal_senders') then f.setting::int < s.setting::int end"
+  postgres_query "select string_agg(name, ', ') from pg_settings s
+    join (select distinct on (name) * from pg_file_settings order by name, seqno desc) f using (name)
+    where case when f.setting ~ '^[0-9]+$' and name in ('max_connections', 'max_prepared_transactions',
+      'max_locks_per_transaction', 'max_worker_processes', 'max_wal_senders') then f.setting::int < s.setting::int end"
 }
 
 # Prints the settings that need a restart and whose value from Patroni is hidden by ALTER SYSTEM.
 postgres_hidden() {
-  postgres_query "select string_agg(distinct name, ', ') from pg_settings s join pg_file_settings ours using (name) join pg_file_settings altered
-    using (name) where context = 'postmaster' and source <> 'command line' and ours.sourcefile = current_setting('config_file')
+  postgres_query "select string_agg(distinct name, ', ') from pg_settings s
+    join pg_file_settings ours using (name) join pg_file_settings altered using (name)
+    where context = 'postmaster' and source <> 'command line' and ours.sourcefile = current_setting('config_file')
     and altered.sourcefile like '%/postgresql.auto.conf' and ours.setting <> altered.setting"
 }
 
@@ -973,9 +979,12 @@ postgres_checkpoint() (
 # SECONDS. Fails, and names the oldest, if clients have had transactions open for longer.
 # Their statements may contain secrets.
 postgres_no_transactions() (
-  found=$(postgres_query "select 'asked' union all (select format('Open transactions that a restart or switchover would abort: %s. The oldest began %s s ago (user %s, database %s, process %s).',
+  found=$(postgres_query "select 'asked' union all (select format(
+    'Open transactions that a restart or switchover would abort: %s. '
+    'The oldest began %s s ago (user %s, database %s, process %s).',
     count(*) over (), extract(epoch from now() - xact_start)::int, usename, datname, pid) from pg_stat_activity
-    where backend_type = 'client backend' and application_name <> 'quorate' and xact_start < now() - interval '$1 s' order by xact_start limit 1)") || found=''
+    where backend_type = 'client backend' and application_name <> 'quorate' and xact_start < now() - interval '$1 s'
+    order by xact_start limit 1)") || found=''
   [ -n "$found" ] || postgres_unanswered "PostgreSQL cannot be asked about its transactions."
   [ "$found" = asked ] || die "$(printf '%s\n' "$found" | grep -vx asked)"
 )
@@ -990,7 +999,8 @@ postgres_extensions() (
   update_seconds=300 outdated='from pg_available_extensions where installed_version <> default_version'
   databases=$(postgres_query 'select datname from pg_database where datallowconn and not pg_is_in_recovery()') || exit
   [ -z "$databases" ] || printf '%s\n' "$databases" | while IFS= read -r database; do
-    found=$(postgres_query "select string_agg(format('%s %s to %s', name, installed_version, default_version), ', ') $outdated" "$update_seconds" "$database") ||
+    found=$(postgres_query "select string_agg(format('%s %s to %s', name, installed_version, default_version), ', ')
+      $outdated" "$update_seconds" "$database") ||
       {
         [ "$1" != true ] || exit 1
         printf '%s\n' "The extensions in $database were not checked."
@@ -1000,8 +1010,8 @@ postgres_extensions() (
       printf '%s\n' "Extensions that can be updated in $database: $found"
       continue
     }
-    postgres_query "do 'declare n name; begin for n in select name $outdated loop execute format(''alter extension %I update'', n); end loop; end'" \
-      "$update_seconds" "$database" || exit
+    postgres_query "do 'declare n name; begin for n in select name $outdated loop
+      execute format(''alter extension %I update'', n); end loop; end'" "$update_seconds" "$database" || exit
     printf '%s\n' "Updated in $database: $found"
   done
 )
