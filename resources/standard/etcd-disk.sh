@@ -105,7 +105,8 @@ etcd_check_flags() (
   } |
     xargs -rd '\n' grep -Iils '^[^#;]*force.new.cluster\($\|[ "]\|[=:][ "]*[t1]\)' | xargs)
   etcd_is_on force-new-cluster || [ -n "$places" ] || exit 0
-  die "force-new-cluster (ETCD_FORCE_NEW_CLUSTER) is set${places:+ in $places}. At its next start, this member would remove all the others."
+  die "force-new-cluster (ETCD_FORCE_NEW_CLUSTER) is set${places:+ in $places}." \
+    "At its next start, this member would remove all the others."
 )
 
 etcd_has_data() {

@@ -120,7 +120,8 @@ etcd_check_newcomer() (
   echo "$name will join with the peer URL $url."
   [ ! -e "$data_dir/member" ] || echo "Its data in $data_dir will be moved aside."
   [ -z "$etcd_defaults" ] ||
-    echo "A drop-in will give the service $unit these options of the other members: $(printf '%s\n' "$etcd_defaults" | paste -sd ' ')."
+    echo "A drop-in will give the service $unit these options of the other members:" \
+      "$(printf '%s\n' "$etcd_defaults" | paste -sd ' ')."
   lacking=$(printf '%s\n' "$copied" | grep -vxFe "$(etcd_flags)" | paste -sd ' ')
   [ -z "$lacking" ] || echo "It lacks these options of the other members, or has other values: $lacking."
 )
@@ -164,7 +165,8 @@ etcd_leaving_id() (
   case $(echo "$best" | wc -l):${best%% *}:$(($(echo "$nodes" | wc -w) - $(etcd_staying | wc -l))) in
     1:[12]:* | 1:3:1) echo "${best#* }" ;;
     *)
-      die "It is not clear which member ran on $leaving. Remove it with etcdctl, and the host with quoratectl cluster edit."
+      die "It is not clear which member ran on $leaving." \
+        "Remove it with etcdctl, and the host with quoratectl cluster edit."
       ;;
   esac
 )

@@ -21,7 +21,8 @@ etcd_snapshot_from_gateway() (
   etcd_http /v3/maintenance/snapshot -f -m 0 -d '{}' |
     awk -F '"' '{ for (i = 2; i < NF; i++) if ($i == "blob") print $(i + 2) }' | base64 -d >"$1"
   (etcd_snapshot_intact "$1") 2>/dev/null ||
-    die "etcd's JSON gateway sent no complete snapshot, and etcdctl does not work: $(etcd_ctl endpoint status 2>&1 | tail -n 1)"
+    die "etcd's JSON gateway sent no complete snapshot, and etcdctl does not work:" \
+      "$(etcd_ctl endpoint status 2>&1 | tail -n 1)"
 )
 
 # FILE
@@ -342,7 +343,8 @@ etcd_restore_start() {
     etcd_restore_each etcd_restore_swap_back
     wanted=$(sed -n "s/^# State before $started: //p" "$lock")
     [ -n "$wanted" ] ||
-      die "etcd was not started: an earlier restore was left unfinished, so the members' data may differ. Restore again."
+      die "etcd was not started: an earlier restore was left unfinished, so the members' data may differ." \
+        "Restore again."
     echo "The snapshot was not restored. This member has its former data."
     (etcd_read_disk && etcd_has_data) || wanted=inactive
   fi

@@ -35,7 +35,8 @@ program_origin() {
 # KIND
 package_is_known() (
   [ -n "$1" ] ||
-    die "It is not known how the program was installed. Start its service, or give the settings program and installed-by."
+    die "It is not known how the program was installed." \
+      "Start its service, or give the settings program and installed-by."
 )
 
 # KIND PROGRAM. Fails with the reason if such an installation cannot be upgraded.

@@ -76,7 +76,8 @@ updates_download() (
   else
     rpm_planned "$left" yes && rpm_link_local "$left"
   fi ||
-    die "The planned versions are not available, so nothing was installed on this host. If the repository has changed, create a new plan."
+    die "The planned versions are not available, so nothing was installed on this host." \
+      "If the repository has changed, create a new plan."
   echo "$planned_updates" >planned
 )
 
@@ -124,7 +125,8 @@ patch_os() (
     apt-mark showhold 2>/dev/null
   )" | xargs)
   [ -z "$conflicts" ] ||
-    die "The plan updates packages that are held back: $conflicts. Create a new plan; the action's field updates must hold them too."
+    die "The plan updates packages that are held back: $conflicts." \
+      "Create a new plan; the action's field updates must hold them too."
   updates_install || exit
   # The poll looks only for this file.
   if reason=$(reboot_reason); then echo "A reboot is needed. $reason" && touch /run/reboot-required || exit; fi

@@ -41,7 +41,8 @@ need_licence() {
 need_idle_server() {
   need_licence
   ! pgrep -u sshmgr -f ssh_mgr_worker >/dev/null ||
-    die "Jobs are running here. Retry when they have ended. To keep new ones away, set this server's Maximum processes to 0 for now."
+    die "Jobs are running here. Retry when they have ended." \
+      "To keep new ones away, set this server's Maximum processes to 0 for now."
 }
 
 registered_servers() (

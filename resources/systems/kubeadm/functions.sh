@@ -561,7 +561,8 @@ try_kubelet() (
     *'configuration, error: invalid configuration: maxPods'*) ;;
     '') fail_unknown "The kubelet gave no verdict on its configuration." ;;
     *)
-      die "The kubelet rejects its configuration: $(printf '%s\n' "$said" | sed 's/invalid configuration: maxPods[^],]*//' | cut -c 1-300)"
+      die "The kubelet rejects its configuration:" \
+        "$(printf '%s\n' "$said" | sed 's/invalid configuration: maxPods[^],]*//' | cut -c 1-300)"
       ;;
   esac
 )
@@ -576,7 +577,8 @@ check_runtime_record() (
     record="the annotation $key" socket=$(observe own_node | sed -n "s|.*\"$key\":\"\([^\"]*\).*|\1|p")
   fi
   [ -S "${socket#unix://}" ] ||
-    die "kubeadm would not find the container runtime: $record names ${socket:-no socket}, but the kubelet uses $(runtime_socket)."
+    die "kubeadm would not find the container runtime:" \
+      "$record names ${socket:-no socket}, but the kubelet uses $(runtime_socket)."
 )
 
 check_platform() (
@@ -696,7 +698,9 @@ try_images() (
   [ "$(kube -n kube-system get pod "$pod" -o 'jsonpath={.status.phase}')" != Succeeded ] || exit 0
   name=$(kube -n kube-system get pod "$pod" \
     -o 'jsonpath={.status.containerStatuses[?(@.state.terminated.exitCode!=0)].name}' | cut -d ' ' -f 1)
-  die "Error: the new $name rejects its flags: $(kube -n kube-system logs "$pod" -c "$name" | grep -iE -m 1 '^error|^E[0-9]|not defined|invalid'). Correct them in the ConfigMap kubeadm-config and in the manifests."
+  die "Error: the new $name rejects its flags:" \
+    "$(kube -n kube-system logs "$pod" -c "$name" | grep -iE -m 1 '^error|^E[0-9]|not defined|invalid')." \
+    "Correct them in the ConfigMap kubeadm-config and in the manifests."
 )
 
 # Prints ID=CLIENT-URL for each other voter.

@@ -408,7 +408,8 @@ patroni_stop_former_primary() (
   leader=$(patroni_ctl_with_store list -f tsv | awk -F '\t' 'NR == 1 { for (i = 1; i <= NF; i++) at[$i] = i; next }
     $at["Role"] == "Leader" && $at["State"] == "running" { print $at["Member"] }')
   [ -n "$leader" ] && [ -n "$member_name" ] ||
-    die "Patroni's store does not confirm another running primary, so this one was left alone. If you are sure, run \"systemctl kill --signal KILL $unit\" here."
+    die "Patroni's store does not confirm another running primary, so this one was left alone." \
+      "If you are sure, run \"systemctl kill --signal KILL $unit\" here."
   [ "$leader" != "$member_name" ] || {
     echo "This node holds the leader lock, and was left alone."
     exit 0
@@ -568,7 +569,8 @@ patroni_successor() (
       fi
     done | grep .; do
     [ "$(date +%s)" -lt "$deadline" ] ||
-      die "No replica${new_leader:+ named $new_leader} is in sync, accepts connections and is allowed to take over. The primary was left alone."
+      die "No replica${new_leader:+ named $new_leader} is in sync, accepts connections and is allowed to take over." \
+        "The primary was left alone."
     sleep 1
   done
 )
@@ -645,7 +647,8 @@ patroni_validate() (
   [ -n "$said" ] || fail_unknown "$program failed without a message."
   case $said in
     *Traceback* | *FATAL*)
-      die "Patroni cannot start with $config_file: $(printf '%s\n' "$said" | tail -n 4 | grep -v '^    \|^  File' | paste -sd ' ')"
+      die "Patroni cannot start with $config_file:" \
+        "$(printf '%s\n' "$said" | tail -n 4 | grep -v '^    \|^  File' | paste -sd ' ')"
       ;;
   esac
   [ "$pid" = $$ ] ||

@@ -18,7 +18,8 @@ unit_facts() (
   case ${installed_by:-$origin} in
     deb* | rpm*) ;;
     *)
-      echo "cannot-install=No package owns the service $unit. If one contains its program, give the settings installed-by and packages."
+      echo "cannot-install=No package owns the service $unit." \
+        "If one contains its program, give the settings installed-by and packages."
       ;;
   esac
 )
