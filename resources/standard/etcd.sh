@@ -273,8 +273,10 @@ etcd_certificates() (
   clients=$(etcd_urls listen-client-urls | grep -m 1 ^https) peers=$(etcd_urls listen-peer-urls | grep -m 1 ^https)
   gateway=$(etcd_file client-cert-file) caller=$(etcd_file peer-client-cert-file) \
   peer_ca=$(etcd_file peer-trusted-ca-file)
-  server="key=$(etcd_file key-file)|served=$clients|names=$(etcd_option advertise-client-urls),$endpoint|trusted-by=CA|usages=server"
-  peer="key=$(etcd_file peer-key-file)|served=$peers|names=$(etcd_option initial-advertise-peer-urls)|trusted-by=peer CA|usages=server"
+  server="key=$(etcd_file key-file)|served=$clients"
+  server="$server|names=$(etcd_option advertise-client-urls),$endpoint|trusted-by=CA|usages=server"
+  peer="key=$(etcd_file peer-key-file)|served=$peers"
+  peer="$peer|names=$(etcd_option initial-advertise-peer-urls)|trusted-by=peer CA|usages=server"
   [ -n "$gateway" ] || server=$server${trusted:+,client}
   [ -n "$caller" ] || peer=$peer${peer_ca:+,client}
   printf 'certificate=%s\n' "server|$clients" "server|$(etcd_file cert-file)|$server" "CA|$trusted" \

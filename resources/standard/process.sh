@@ -166,7 +166,8 @@ process_facts() (
     "installed-by=${origin%% *}" "packages=${origin#* }"
   reason=
   if [ -z "${unit:-$name}" ]; then
-    reason="${path##*/} ${container:+runs in a $container and }has no systemd service of its own. If a service controls it, name that in the setting unit."
+    reason="${path##*/} ${container:+runs in a $container and }has no systemd service of its own."
+    reason="$reason If a service controls it, name that in the setting unit."
     printf '%s\n' "cannot-restart=$reason"
   fi
   refusal=$(package_supports "${installed_by:-${origin%% *}}" "$path" 2>&1) || reason=$refusal

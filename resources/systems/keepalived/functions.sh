@@ -101,8 +101,9 @@ vrrp_guard() (
   file=$(vrrp_guard_file) wait_seconds=60
   case $(service_property Requires,BindsTo) in *"${keepalived_unit%.service}.service"*) exit 0 ;; esac
   mkdir -p "${file%/*}"
+  until_active="until systemctl -q is-active -- $unit; do sleep 1; done"
   printf '%s\n' '# Written by Quorate during maintenance. It is removed when keepalived starts.' '[Service]' \
-    "ExecStartPre=+/usr/bin/timeout $wait_seconds /bin/sh -c 'until systemctl -q is-active -- $unit; do sleep 1; done'" \
+    "ExecStartPre=+/usr/bin/timeout $wait_seconds /bin/sh -c '$until_active'" \
     "ExecStartPost=-+/bin/rm -f $file" >"$file"
   sync "$file" "${file%/*}"
 )

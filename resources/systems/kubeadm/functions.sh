@@ -438,9 +438,10 @@ check_manifests() (
   present=$(present_manifests) && made=$(generated_manifests) || exit
   # These differ between init and join, or between the releases of kubeadm.
   usual='\.image=|=--initial-cluster|\.creationTimestamp='
+  etcd_checks='(experimental-)?(initial-corrupt-check|watch-progress)|feature-gates=InitialCorruptCheck=true$'
   [ "$(minor_of "$("$program" version -o short)")" = \
     "$(minor_of "$(echo "$present" | sed -n 's/^kube-scheduler.spec.containers.0.image=.*:v//p')")" ] ||
-    usual="$usual|Probe\.httpGet\.|^etcd.*=--((experimental-)?(initial-corrupt-check|watch-progress)|feature-gates=InitialCorruptCheck=true\$)"
+    usual="$usual|Probe\.httpGet\.|^etcd.*=--($etcd_checks)"
   lost=$(lines_lost "$made" "$present" | grep -vE "$usual" | changed_names)
   [ -z "$lost" ] || die "kubeadm would overwrite these settings in /etc/kubernetes/manifests: $lost."
   added=$(lines_lost "$present" "$made" | grep '\.command=' | grep -vE "$usual" | changed_names)

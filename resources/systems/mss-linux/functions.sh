@@ -74,7 +74,8 @@ mss_logs() (
     die "The node has not reported to its cluster."
   printf %s "$pods" | jq -r --arg self "$self" '.[] | select(.spec.nodeName == $self)
     | "\(.metadata.namespace) \(.metadata.name) \(.spec.containers[].name)"' | while read -r space pod container; do
-    api_get "/api/v1/namespaces/$space/pods/$pod/log?container=$container&timestamps=true&sinceSeconds=$seconds&tailLines=$lines_max" \
+    log_query="container=$container&timestamps=true&sinceSeconds=$seconds&tailLines=$lines_max"
+    api_get "/api/v1/namespaces/$space/pods/$pod/log?$log_query" \
       </dev/null 2>&1 | TZ=UTC jq -Rr --arg pod "$pod" '
       (capture("^(?<time>[0-9-]{10}T[0-9:]{8})(?<part>[.][0-9]+)?"
           + "(Z|(?<sign>[+-])(?<hours>..):(?<minutes>..)) ?(?<text>.*)")

@@ -75,7 +75,8 @@ postgres_file() (
 # API's to each other.
 patroni_certificates() (
   url=https://$(patroni_listener restapi.listen) client=$(patroni_file ctl.certfile)
-  server="key=$(patroni_file restapi.keyfile restapi.certfile)|served=$url|names=$url,https://$(patroni_option restapi.connect_address restapi.listen)"
+  server="key=$(patroni_file restapi.keyfile restapi.certfile)|served=$url"
+  server="$server|names=$url,https://$(patroni_option restapi.connect_address restapi.listen)"
   case $client:$(patroni_option restapi.verify_client) in
     :required | :optional) server="$server|usages=server,client" ;;
   esac
@@ -106,13 +107,15 @@ patroni_database() (
   patroni_option ssl | grep -qixE 'on|true|yes|1' || exit 0
   url=postgresql://$(patroni_listener postgresql.listen | sed '/:[0-9]*$/!s/$/:5432/') \
   replica=postgresql.authentication.replication
+  server_fields="served=$url|trusted-by=PostgreSQL replication CA"
   printf 'certificate=PostgreSQL %s\n' "server|$url" "CA|$(postgres_file ssl_ca_file)" \
-    "server|$(postgres_file ssl_cert_file)|key=$(postgres_file ssl_key_file)|served=$url|trusted-by=PostgreSQL replication CA"
+    "server|$(postgres_file ssl_cert_file)|key=$(postgres_file ssl_key_file)|$server_fields"
   file=$(postgres_file "$replica.sslrootcert" replication.sslrootcert)
   [ ! -f "$file" ] || printf '%s\n' "certificate=PostgreSQL replication CA|$file"
   file=$(postgres_file "$replica.sslcert" replication.sslcert)
+  client_fields='usages=client|trusted-by=PostgreSQL CA'
   [ ! -f "$file" ] || printf '%s\n' \
-    "certificate=PostgreSQL replication|$file|key=$(postgres_file "$replica.sslkey" replication.sslkey)|usages=client|trusted-by=PostgreSQL CA"
+    "certificate=PostgreSQL replication|$file|key=$(postgres_file "$replica.sslkey" replication.sslkey)|$client_fields"
 )
 
 # NAME. Prints the service that is set up to run this program.
@@ -371,8 +374,9 @@ postgres_query() (
   case $host in '*' | 0.0.0.0 | ::) host=localhost ;; esac
   case $(patroni_option postgresql.listen) in *,127.0.0.1* | *,localhost*) host=localhost ;; esac
   case $(patroni_option postgresql.use_unix_socket) in [tTyY]* | on) host=${socket:-$host} ;; esac
+  login_keys='user|password|sslmode|sslcert|sslkey|sslrootcert'
   eval "$(printf '%s\n' "$configuration" | sed -En "s/'/'\\\\''/g; s/superuser\.username=/superuser.user=/
-    s/^(postgresql\.authentication\.)?superuser\.(user|password|sslmode|sslcert|sslkey|sslrootcert)=(.*)/export PG\U\2\E='\3'/p")"
+    s/^(postgresql\.authentication\.)?superuser\.($login_keys)=(.*)/export PG\U\2\E='\3'/p")"
   export PGCONNECT_TIMEOUT="$connect_seconds" PGAPPNAME=quorate \
     PGOPTIONS="-c statement_timeout=${query_seconds}s -c search_path=pg_catalog" LC_ALL=C
   export PGDATABASE="${3:-$(patroni_option postgresql.database || echo postgres)}"
@@ -764,8 +768,9 @@ patroni_keeps_data() { printf '%s\n' "$configuration" | grep -qiE '^postgresql\.
 # "replication" or "superuser".
 postgres_ask_member() (
   connect_seconds=5
+  login_keys='user|password|sslmode|sslcert|sslkey|sslrootcert'
   eval "$(printf '%s\n' "$configuration" | sed -En "s/'/'\\\\''/g; s/$2\.username=/$2.user=/
-    s/^(postgresql\.authentication\.)?$2\.(user|password|sslmode|sslcert|sslkey|sslrootcert)=(.*)/export PG\U\2\E='\3'/p")"
+    s/^(postgresql\.authentication\.)?$2\.($login_keys)=(.*)/export PG\U\2\E='\3'/p")"
   PGDATABASE=$(patroni_option postgresql.database) || PGDATABASE=postgres
   export PGCONNECT_TIMEOUT="$connect_seconds" PGAPPNAME=quorate PGDATABASE LC_ALL=C
   [ -n "${owner-}" ] || owner=$(id -u "$(service_property User)")
