@@ -7,7 +7,7 @@
 //   answers.json         for each command, the values of its JSON output by path, except prose
 // Later releases have noted.json instead, with those `answers` and the `flags` of each command.
 // Their homes also have two definitions of the user's, and an interrupted upgrade of etcd with its
-// plan.
+// plan. An archive with a suffix has a single run, and its tests say how it was made.
 // Never regenerate them. If a test fails here, users of that release would be affected too.
 #include "core/procedure/load/Loader.h"
 #include "core/procedure/plan/Planner.h"
@@ -15,8 +15,10 @@
 #include "core/store/Store.h"
 #include "tests/support/ChildProcess.h"
 #include "tests/support/Environment.h"
+#include "tests/support/StandInHosts.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
+#include "tests/unit/service/ReleaseArchive.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -70,14 +72,7 @@ QStringList incompatibilities(const QJsonObject& recorded, const QJsonObject& cu
 
 class OldRelease : public testing::Test {
 protected:
-    void unpack(const char* commit) const
-    {
-        const QString archive = text("tests/golden/store/release-%1.tar.xz").arg(text(commit));
-        ASSERT_EQ(run(text(QUORATE_CMAKE),
-                      {text("-E"), text("tar"), text("xf"), test::sourcePath(archive)})
-                      .exitCode,
-                  0);
-    }
+    void unpack(const char* name) const { test::unpackRelease(name, folder.path()); }
     /// Runs a program in the unpacked folder.
     [[nodiscard]] test::ProgramOutcome run(const QString& program, const QStringList& words) const
     {
@@ -182,6 +177,62 @@ TEST_F(OldRelease, AnInterruptedTakeOverOfD7009745CanBeResumed)
     EXPECT_EQ(all->runs().view(RunId{text("07f5f42e")})->lineage.previous.value, text("18b00759"));
 }
 
+/// Each archive has a home in which 0.5 drove one run on the lab's hosts, without its logs and
+/// backups, and the answers.json of `run list` and `run show`. The hosts of etcd had one hook
+/// before and one after each node. Unless the run is finished, quoratectl was killed:
+///   parallel      while the jobs that secure etcd's version were running on all three hosts
+///   hook          later in that upgrade, in the first hook
+///   scheduled     while a restart of etcd waited for the year 2099
+///   missed-start  while a restart of etcd waited for a time that has now passed
+///   kubeadm       while kubeadm upgraded the first of three control planes, which was drained
+/// kubeadm-finished is the latter after it was resumed. tests/hosts/etcd.sh continues two of them.
+class RunOfRelease0af48196 : public OldRelease, public testing::WithParamInterface<const char*> {
+    void SetUp() override { unpack((QByteArray("0af48196-") + GetParam()).constData()); }
+};
+
+INSTANTIATE_TEST_SUITE_P(Recorded, RunOfRelease0af48196,
+                         testing::Values("parallel", "hook", "scheduled", "missed-start", "kubeadm",
+                                         "kubeadm-finished"),
+                         [](const auto& archive) {
+                             return QByteArray(archive.param).replace('-', '_').toStdString();
+                         });
+
+TEST_P(RunOfRelease0af48196, CommandsGiveTheRecordedAnswers)
+{
+    const QJsonObject answers = json("answers.json");
+    ASSERT_EQ(answers.size(), 2);
+    expectAnswers(answers);
+}
+
+TEST_P(RunOfRelease0af48196, CanBeResumedUnlessItIsFinished)
+{
+    const QJsonValue recorded = json("answers.json").value(u"run list");
+    const auto all = openHome();
+    const RunViewPtr view = all->runs().view(RunId{recorded[u".runs[0].id"].toString()});
+    ASSERT_TRUE(view);
+    EXPECT_EQ(
+        std::ranges::count(view->offers, run::RunCommand::Resume, &run::CommandOffer::command),
+        recorded[u".runs[0].endedAt"].isNull() ? 1 : 0);
+    EXPECT_TRUE(all->store().log().verifyActivity());
+}
+
+/// 0.5 was killed while the first of two parallel steps was running on three hosts behind the
+/// stand-in for ssh. The archive also has the hosts, after the jobs had ended, without their leases
+/// and records of the run. Each job appends its name to the file "events".
+TEST(JobsOfRelease0af48196, ThoseThatWereStartedAheadDoNotRunAgain)
+{
+    const test::StandInHosts hosts;
+    test::unpackRelease("0af48196-jobs", hosts.path("."));
+    ASSERT_EQ(hosts.read("c/events"), "fetch\n");
+    const test::ProgramOutcome resumed =
+        test::runProgram(test::buildPath(text("bin/quoratectl")),
+                         {text("run"), text("resume"), text("--home"), hosts.path("home")});
+    EXPECT_EQ(resumed.exitCode, 0) << (resumed.output + resumed.errors).toStdString();
+    for (const QByteArray host : {"a", "b", "c"}) {
+        EXPECT_EQ(hosts.read(host + "/events"), "fetch\nunpack\n") << host.toStdString();
+    }
+}
+
 struct NotedFacts {
     const char* commit;
     int commands;
@@ -203,7 +254,10 @@ INSTANTIATE_TEST_SUITE_P(
                                "1126c0ae2c24facf059e6512e0ff221fe7f1f6385efcff204476bedf672f51bb"},
                     NotedFacts{"d7009745", 103, 10, 9, 13,
                                "61b10b07ed3e4d2b0f9be9e783047af9c308153b0bf7fec062190996e40bc0bf",
-                               "2ff618520fd6d5a21bc1925189884300725a7ceadc12fe25e2431f0218cec9d9"}),
+                               "2ff618520fd6d5a21bc1925189884300725a7ceadc12fe25e2431f0218cec9d9"},
+                    NotedFacts{"0af48196", 108, 10, 8, 13,
+                               "fb7092dfd16a25e7be4393febd042ee87ae0a7ecd82ef0ad54f119bb3cfe1a27",
+                               "6f439fcd8a3accfae1b3135da454f8864a76b63b89defe15639ee06bbc49f754"}),
     [](const auto& release) { return release.param.commit; });
 
 TEST_P(NotedRelease, CommandsGiveTheRecordedAnswers)
