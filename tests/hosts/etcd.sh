@@ -225,25 +225,79 @@ case_moved_to_tls() {
   expect_output '^-1 .*/etc/etcd.crt on host-1'
 }
 
-# The release was killed while it waited for host-1, which it had upgraded. Its plan pins one package file.
-resume_release() { # commit run
-  start_etcd
-  stage "$deb"
-  on 1 'dpkg --force-confold --install /var/lib/quorate/packages/*/*.deb >/dev/null'
+# Continues with the home in an archive of tests/golden/store, whose cluster is then this lab.
+use_released_home() { # archive
   tar -xf "$source_dir/tests/golden/store/release-$1.tar.xz" home
   home=$folder/home
-  grep -q "$(sha256 "$deb")" home/etcd-plan.yaml || missing "Debian has replaced the package that the old plan installs"
   python3 -c 'import sqlite3, sys
 with sqlite3.connect("home/quorate.db") as store:
     store.execute("update profiles set file = json_set(file, ?, ?) where id = ?", ["$.sshConfig", *sys.argv[1:]])' "$folder/lab/ssh_config" 377d661de076
+}
+
+# The plan of the release pins one package file.
+resume_released_upgrade() { # archive run
+  use_released_home "$1"
+  grep -q "$(sha256 "$deb")" home/etcd-plan.yaml || missing "Debian has replaced the package that the old plan installs"
   lab load
   ctl run resume "$2" --cluster kv
   expect_once_each install
   expect_etcd_version 3.5
   expect_unharmed
 }
+
+# The release was killed after its installation on host-1, or else during that job, which has then left its result there.
+resume_release() { # commit run [job]
+  start_etcd
+  stage "$deb"
+  on 1 'dpkg --force-confold --install /var/lib/quorate/packages/*/*.deb >/dev/null'
+  [[ -z ${3:-} ]] || on 1 "mkdir -p /var/lib/quorate/jobs/$3; cd /var/lib/quorate/jobs/$3
+    touch output result.0; ln -s \$(cat /proc/sys/kernel/random/boot_id):999999 claim"
+  resume_released_upgrade "$1" "$2"
+}
 case_resume_old_release() { resume_release 04b68de4 071c3f8c; }
-case_resume_last_release() { resume_release d7009745 b57849dc; }
+case_resume_former_release() { resume_release d7009745 b57849dc; }
+case_resume_last_release() { resume_release 0af48196 a6fdb450 a6fdb450-0008-0; }
+
+# Gives every host the hooks that it had when 0.5 made its plans.
+add_released_hooks() {
+  local moment
+  for moment in before after; do
+    printf '#!/bin/sh\necho "$(date +%%s.%%N) %s $(uname -n)" >>/var/log/trace\n' "$moment" >10-balancer
+    for host in $hosts; do lab put "$host" "/etc/quorate/hooks/$moment-node.d" 10-balancer; done
+  done
+  on_each "$hosts" 'chmod -R 755 /etc/quorate'
+}
+expect_hooks_around() { # event
+  expect_once_each "$1"
+  on_each "$hosts" "test \"\$(cut -d ' ' -f 2 /var/log/trace | xargs)\" = 'before $1 after'" || fail "the hooks did not run around each $1"
+}
+
+# 0.5 was killed while it secured the installed version on all hosts at once. These hosts do not have those jobs.
+case_resume_parallel_steps() {
+  local backups
+  start_etcd
+  add_released_hooks
+  stage "$deb"
+  resume_released_upgrade 0af48196-parallel c419f7f6
+  # The plan fixes where the snapshot goes, and that is outside this case's folder.
+  backups=$(sed -n 's/^backup-folder: "\(.*\)"/\1/p' home/etcd-plan.yaml)
+  rm "${backups:?}"/*-c419f7f6-*
+  rmdir --ignore-fail-on-non-empty "$backups" "${backups%/*}" "${backups%/*/*}" "${backups%/*/*/*}"
+  expect_hooks_around install
+  on_each "$hosts" 'test -s /var/lib/quorate/secured/etcd/3.4.*/state' || fail "a host has not secured its version"
+  expect_nothing_owed
+}
+
+# 0.5 had scheduled a rolling restart, and was killed before its time. Unlike a resumed run, this one has its plan judged again.
+case_resume_scheduled_run() {
+  start_lab 3 etcd
+  add_released_hooks
+  trace restart systemctl 'restart*etcd'
+  use_released_home 0af48196-missed-start
+  ctl run resume
+  expect_phase succeeded
+  expect_hooks_around restart
+}
 
 unsupported_path() {
   cp "$deb" etcd-server_3.6.0-1_amd64.deb

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # In a bare Debian root, installs and uses the server package, then the desktop package in its place, and then the desktop package
-# over the last release. Usage: deb.sh FOLDER   It holds both debs, and gets the pictures. It needs root.
+# over each of the last releases. Usage: deb.sh FOLDER   It holds both debs, and gets the pictures. It needs root.
 set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")
 work=$(mktemp -d)
-readonly here work packages=$1 root=$work/root release=d7009745
+readonly here work packages=$1 root=$work/root releases=(d7009745 0af48196)
 readonly desktop_packages='^(libx11|libxcb|libwayland|libgl1|libegl|libgtk|libqt[56]gui|fontconfig|fonts-|gnome-|kwallet)'
 trap 'rm -rf --one-file-system "$work"' EXIT
 chmod 755 "$work"
@@ -58,9 +58,9 @@ facts() {
   jq -c 'paths(scalars != null) as $path | getpath($path) | select(type != "string" or test("^\\S+$")) | [$path, .]' "$1" | sort
 }
 
-check_update() {
+check_update() { # commit
   local old answer
-  old=$("$here/released-deb.sh" "$release")
+  old=$("$here/released-deb.sh" "$1")
   cp "$old" "$root/tmp/released.deb"
   apt_get install --no-install-recommends /tmp/released.deb
   apt_get install --no-install-recommends --download-only /tmp/quorate.deb
@@ -72,6 +72,10 @@ check_update() {
   done
   expect_in_pdf "$root/home/update/finished/report.pdf" 14.2.0
   expect_in_pdf "$root/home/update/resumed/report.pdf" 14.3.0
+  # The next release needs a root without this version and its user.
+  apt_get purge quorate
+  in_root userdel update
+  rm -r "$root/home/update"
 }
 
 # shellcheck disable=SC2016 # apt's own variables
@@ -88,9 +92,11 @@ check_server
 echo "passed: the server package"
 check_desktop
 echo "passed: the desktop package"
-if git -C "$here" cat-file -e "$release" 2>/dev/null; then
-  check_update
-  echo "passed: the update from $release"
-else
-  echo "skipped: the update from $release, because this checkout lacks that commit"
-fi
+for release in "${releases[@]}"; do
+  if git -C "$here" cat-file -e "$release" 2>/dev/null; then
+    check_update "$release"
+    echo "passed: the update from $release"
+  else
+    echo "skipped: the update from $release, because this checkout lacks that commit"
+  fi
+done
