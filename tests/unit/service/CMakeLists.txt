@@ -28,7 +28,9 @@ quorate_test(NAME service_unit IN service_tests LABEL unit TIMEOUT 1200
     TrustTest.cpp
   LINKS quorate::fixtures quorate::service quorate::simulate quorate::transport_support)
 quorate_test(NAME old_release IN integration_tests LABEL integration
-  SOURCES OldReleaseTest.cpp
-  LINKS quorate::service
+  SOURCES
+    OldAlertsTest.cpp
+    OldReleaseTest.cpp
+  LINKS quorate::service quorate::transport_support Qt6::Sql
   PROGRAMS quoratectl)
 target_compile_definitions(integration_tests PRIVATE QUORATE_CMAKE="${CMAKE_COMMAND}")
