@@ -43,34 +43,47 @@ template <typename T>
     return promise.future();
 }
 
+namespace detail {
+/// What the copies of a Resolver share. Only this type is held by a shared_ptr, which would
+/// otherwise be compiled for each type of result.
+struct ResolverState {
+    virtual ~ResolverState() = default;
+    std::atomic_bool done = false;
+};
+} // namespace detail
+
 /// The producer side of an Async. Copyable so that several handlers can race: the first `resolve`
 /// wins and later ones are ignored.
 template <typename T>
 class Resolver {
 public:
     Resolver()
-        : m_state(std::make_shared<State>())
+        : m_state(std::unique_ptr<detail::ResolverState>(new State))
     {
-        m_state->promise.start();
+        promise().start();
     }
-    [[nodiscard]] Async<T> future() const { return m_state->promise.future(); }
+    [[nodiscard]] Async<T> future() const { return promise().future(); }
     [[nodiscard]] bool isResolved() const { return m_state->done.load(); }
     bool resolve(Result<T> result) const
     {
         if (m_state->done.exchange(true)) {
             return false;
         }
-        m_state->promise.addResult(std::move(result));
-        m_state->promise.finish();
+        promise().addResult(std::move(result));
+        promise().finish();
         return true;
     }
 
 private:
-    struct State {
+    struct State final : detail::ResolverState {
         QPromise<Result<T>> promise;
-        std::atomic_bool done = false;
     };
-    std::shared_ptr<State> m_state;
+    [[nodiscard]] QPromise<Result<T>>& promise() const
+    {
+        return static_cast<State&>(*m_state).promise;
+    }
+
+    std::shared_ptr<detail::ResolverState> m_state;
 };
 
 } // namespace quorate
