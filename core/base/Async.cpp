@@ -7,8 +7,15 @@ namespace quorate::detail {
 
 void whenDone(QFuture<void> future, std::unique_ptr<Continuation> next)
 {
-    const std::shared_ptr<Continuation> shared = std::move(next);
-    future.then([shared] { shared->run(); }).onCanceled([shared] { shared->run(); });
+    // Qt may keep its copies for as long as the promise exists, but what `next` has captured must
+    // end with its call.
+    const auto runOnce = [owner =
+                              std::make_shared<std::unique_ptr<Continuation>>(std::move(next))] {
+        if (const std::unique_ptr<Continuation> taken = std::move(*owner)) {
+            taken->run();
+        }
+    };
+    future.then([runOnce] { runOnce(); }).onCanceled([runOnce] { runOnce(); });
 }
 
 void whenDone(const QFuture<void>& future, QObject* context, std::unique_ptr<Continuation> next)

@@ -80,21 +80,24 @@ TEST(AndThen, CarriesValuesThatCannotBeCopied)
     EXPECT_EQ(waitFor(size), Result<int>(5));
 }
 
-TEST(AndThen, ReleasesWhatItCapturedOnceThePromiseHasEnded)
+// A producer that is captured by its own continuation would otherwise never end.
+TEST(AndThen, ReleasesWhatItCapturedWhileThePromiseStillExists)
 {
-    for (const bool isResolved : {true, false}) {
-        const auto captured = std::make_shared<int>(1);
-        {
-            const Resolver<int> first;
-            std::ignore =
-                andThen(first.future(), [captured](int) { return Result<int>(*captured); });
-            EXPECT_EQ(captured.use_count(), 2);
-            if (isResolved) {
-                first.resolve(1);
-            }
-        }
-        EXPECT_EQ(captured.use_count(), 1) << isResolved;
-    }
+    const auto captured = std::make_shared<int>(1);
+    const Resolver<int> first;
+    std::ignore = andThen(first.future(), [captured](int) { return Result<int>(*captured); });
+    EXPECT_EQ(captured.use_count(), 2);
+    first.resolve(1);
+    EXPECT_EQ(captured.use_count(), 1);
+}
+
+TEST(AndThen, ReleasesWhatItCapturedWhenThePromiseIsDropped)
+{
+    const auto captured = std::make_shared<int>(1);
+    std::optional<Resolver<int>> first(std::in_place);
+    std::ignore = andThen(first->future(), [captured](int) { return Result<int>(*captured); });
+    first.reset();
+    EXPECT_EQ(captured.use_count(), 1);
 }
 
 TEST(AndThen, ReleasesWhatItCapturedAfterAnAnswerThatWasReady)
