@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The command line as its users meet it: the real program against the real practice cluster.
 quorate_library(NAME ctl_driver OWN_HEADERS SOURCES Ctl.cpp LINKS quorate::practice quorate::schema_check)
-quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 2 TIMEOUT 1200
+quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 4 TIMEOUT 1200
   SOURCES
     CmTest.cpp
     ConnectTest.cpp
