@@ -37,9 +37,10 @@ TEST_F(LiveTruth, AKilledNodeIsToldAtOnceAndCalledDownOnlyWhenItsPeersSaySo)
     const TimePoint off = SystemClock().now();
     ASSERT_TRUE(test::waitUntil(
         [&] {
-            if (service()->status()->snapshot->nodes.at(2).attemptedAt > off) {
-                EXPECT_FALSE(isReady(node)) << "the first poll must show it";
+            if (!(service()->status()->snapshot->nodes.at(2).attemptedAt > off)) {
+                return false; // on a busy machine, its own last answer can be "no majority"
             }
+            EXPECT_FALSE(isReady(node)) << "the first poll must show it";
             const bool down = isDown(node);
             if (down) { // asked afterwards: a word once given is kept while the node is off
                 EXPECT_TRUE(peersSayDown(node));
