@@ -5,10 +5,18 @@ import os
 import re
 import sys
 import unittest
+from dataclasses import replace
 from pathlib import Path
 
 import labs
-from lab_inputs import code_of, project_files, rows, shipped_systems, split_functions, subject_of
+from lab_inputs import (
+    code_of,
+    project_files,
+    rows,
+    shipped_systems,
+    split_functions,
+    subject_of,
+)
 
 DAILY_SECONDS_MAX = 300
 
@@ -28,7 +36,7 @@ class Schedule(unittest.TestCase):
         return {name for name in self.names if subject_of(name).depends_on(path)}
 
     def chosen_by_ci(self, path):
-        never_passed = [labs.replace(case, digest="new") for case in self.cases if not case.is_kubeadm]
+        never_passed = [replace(case, digest="new") for case in self.cases if not case.is_kubeadm]
         return labs.likely_to_fit(labs.order_for_change(never_passed, [path]), labs.CI_MINUTES * 60)
 
     def test_the_lists_name_only_real_tests(self):
