@@ -18,6 +18,7 @@ protected:
     /// Goes on with the lab of the suite before when that is alike; else there is a new one.
     /// Three nodes without a worker get the etcd of k3s; all others get that of kubeadm.
     static void startLab(int nodes, int workers);
+    static void endLab() { s_lab.reset(); }
     void SetUp() override;
 
     [[nodiscard]] static labtest::KubeLab& lab() { return *s_lab; }

@@ -54,7 +54,7 @@ private:
 
 class LostNode : public ThreeNodes {
 protected:
-    static void SetUpTestSuite() { startLab(3, 0); }
+    static void TearDownTestSuite() { endLab(); } ///< the next suite needs all three nodes
     static std::vector<EtcdMember> etcdMembers()
     {
         const auto reply = lab().etcd(1, QStringLiteral("/v3/cluster/member/list"), "{}");
