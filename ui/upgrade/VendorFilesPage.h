@@ -7,6 +7,8 @@ class QFormLayout;
 
 namespace quorate::ui {
 
+class CodeView;
+
 /// The package page for a cluster with a system definition: the vendor's files, and what proves
 /// that they are genuine.
 class VendorFilesPage final : public WizardPage {
