@@ -2,7 +2,6 @@
 quorate_program(NAME quorate-helper SOURCES main.cpp LINKS Qt6::Network jq::jq)
 if(QUORATE_SANITIZE) # sanitizers need far more address space than a jq program is allowed, so it has its own copy of core/os
   get_target_property(os_sources quorate_os SOURCES)
-  list(TRANSFORM os_sources PREPEND ${CMAKE_SOURCE_DIR}/core/os/)
   target_sources(quorate-helper PRIVATE ${os_sources})
   set_target_properties(quorate-helper PROPERTIES QUORATE_PLAIN ON DISABLE_PRECOMPILE_HEADERS ON)
 else()
