@@ -69,11 +69,11 @@ private:
     /// If roles or facts choose the block's nodes, adds it for as long as the recorded plan does.
     bool followsRecord(const Block& block, Span span)
     {
-        using Which = NodeChoice::Which;
         const NodeChoice& choice = block.nodes;
         if (m_input.recorded == nullptr
-            || (choice.role.isEmpty() && choice.fact.isEmpty() && choice.which != Which::Leader
-                && choice.which != Which::Followers)) {
+            || (choice.role.isEmpty() && choice.fact.isEmpty()
+                && choice.which != NodeChoice::Which::Leader
+                && choice.which != NodeChoice::Which::Followers)) {
             return false;
         }
         const int group = block.kind == BlockKind::EachNode ? m_groups + 1 : 0;

@@ -68,9 +68,9 @@ QStringList CodeView::lines() const
 
 QSize CodeView::minimumSizeHint() const
 {
-    constexpr int kWidth = 160;
-    constexpr int kPadding = 20; // the frame, the style sheet's padding and the document's margin
-    return {m_theme.px(kWidth), m_lines * fontMetrics().lineSpacing() + m_theme.px(kPadding)};
+    constexpr int kWidthMin = 160;
+    constexpr int kFrame = 20; // the frame, the style sheet's padding and the document's margin
+    return {m_theme.px(kWidthMin), m_lines * fontMetrics().lineSpacing() + m_theme.px(kFrame)};
 }
 
 } // namespace quorate::ui
