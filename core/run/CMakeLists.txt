@@ -9,6 +9,7 @@ quorate_library(NAME run
     detail/CheckStep.cpp
     detail/Commands.cpp
     detail/Conditions.cpp
+    detail/EarlyChecks.cpp
     detail/Engine.cpp
     detail/Flow.cpp
     detail/Goal.cpp

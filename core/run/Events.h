@@ -21,7 +21,9 @@ enum class EngineVersion {
     /// Verifies the target version, the service and each host's kind, lets a handover settle, never
     /// repeats an `on-one` block, and leaves an unhealthy node alone when it is cancelled.
     Verifies = 4,
-    Current = Verifies
+    /// Checks the next host during a stabilisation, and acts on the poll of the quorum check.
+    ChecksEarly = 5,
+    Current = ChecksEarly
 };
 
 /// What a run that takes over begins with.

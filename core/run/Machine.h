@@ -124,11 +124,26 @@ struct HostWatch {
     bool operator==(const HostWatch&) const = default;
 };
 
+/// The preflight checks of the next host, begun while the previous one stabilises.
+struct EarlyCheck {
+    procedure::InspectionRequest request{};
+    int serial = 0;
+    TimePoint askedAt{};
+    QString bootId{}; ///< of the host that is checked
+    std::optional<TimePoint> answeredAt{};
+    std::optional<procedure::Inspection> passed{}; ///< the answer, if nothing in it blocks
+    bool hasLapsed = false;                        ///< a node has been unhealthy since `askedAt`
+    bool isAwaited = false;                        ///< the host's turn has come before the answer
+    bool operator==(const EarlyCheck&) const = default;
+};
+
 /// The state of a run's safeguards.
 struct Watch {
     bool inspects = false; ///< as in event::Started
     std::map<NodeId, HostWatch> hosts{};
     NodeId asked{}; ///< the host that is being inspected
+    /// Every action, pause and resume discards it.
+    std::optional<EarlyCheck> early{};
     std::vector<InspectionView> inspections{};
     std::vector<OverrideView> overrides{};
     std::vector<NodeId> silent{};    ///< as RunView::nodesSilent

@@ -57,8 +57,19 @@ bool isHandingOver(const procedure::Plan& plan, const RunState& state, TimePoint
 
 bool sharesPoll(const RunState& state)
 {
-    return state.phase == RunPhase::Running && !state.live.overlay && state.stage == Stage::Look
+    return state.phase == RunPhase::Running && !state.live.overlay
+           && (state.stage == Stage::Look || state.stage == Stage::Target)
            && state.stageSince < state.limitFrom;
+}
+
+std::optional<TimePoint> earlyCheckAt(const procedure::Plan& plan, const RunState& state)
+{
+    const std::optional<TimePoint>& greenSince = state.live.memory.back.greenSince;
+    if (state.engine < EngineVersion::ChecksEarly || !state.watch.inspects || !greenSince
+        || state.phase != RunPhase::Running || state.stage != Stage::WaitBack) {
+        return std::nullopt;
+    }
+    return *greenSince + std::max(plan.stabilisation, plan.greenInterval) - detail::kEarlyCheckLead;
 }
 
 } // namespace quorate::run

@@ -21,6 +21,9 @@ inline constexpr Millis kUnplannedSilence = Seconds(10);
 [[nodiscard]] bool isHandingOver(const procedure::Plan& plan, const RunState& state, TimePoint now);
 /// Whether the step uses the poll of the one before it, which has only checked or was skipped.
 [[nodiscard]] bool sharesPoll(const RunState& state);
+/// From when a poll starts the checks of the next host; nullopt while no node stabilises.
+[[nodiscard]] std::optional<TimePoint> earlyCheckAt(const procedure::Plan& plan,
+                                                    const RunState& state);
 
 /// Checks a command and its value. Errors: Precondition "not-offered"; Validation "value-needed"
 /// and "bad-value".

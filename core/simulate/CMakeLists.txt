@@ -2,6 +2,7 @@
 quorate_library(NAME simulate
   SOURCES
     Driver.cpp
+    EarlyCheckRule.cpp
     Explain.cpp
     Looks.cpp
     ModelAnswers.cpp

@@ -179,6 +179,7 @@ void Driver::handle(const Item& item)
         feed(m_looks.take(item.nodes, item.askedAt, m_now));
         break;
     }
+    case Work::Poll: poll(); break;
     case Work::Resume: restart(); break;
     case Work::Command: Operator(*this).giveCommand(); break;
     case Work::Confirm:
@@ -197,6 +198,9 @@ void Driver::feed(run::EventBody body)
 {
     run::detail::Reaction reaction =
         run::detail::react(m_guards, m_plan, m_state, {m_now, std::move(body), {}});
+    if (m_earlyChecks.isBrokenBy(m_state, reaction.effects, m_now)) {
+        m_violations.push_back(QStringLiteral("stale-checks"));
+    }
     injectFor(m_state.current);
     if (!m_guards.journalFirst) {
         startEffects(reaction.effects); // injected defect
@@ -269,6 +273,11 @@ void Driver::planAhead()
         m_wake = Due{*wake, ++m_order};
     }
     pollLater();
+    // A real run polls a stabilising node every second, and so needs no such poll.
+    const auto earlyAt = run::earlyCheckAt(run::planOf(m_plan, m_state), m_state);
+    if (earlyAt > m_now && std::exchange(m_earlyPollAt, earlyAt) != earlyAt) {
+        push(*earlyAt, Work::Poll);
+    }
     Operator(*this).workByHand();
     if (m_commands < m_scenario.commandsMax && !m_thinking && (waits() || m_random() % 64 == 0)) {
         m_thinking = true;
@@ -328,7 +337,8 @@ void Driver::injectFor(int step)
         if (fault.step == step && fault.kind != FaultKind::CoordinatorKilled) {
             trace(QStringLiteral("fault: %1 on %2").arg(toString(fault.kind), fault.node.value));
             const bool isTooLate =
-                fault.kind == FaultKind::CannotStart && hasBegunWith(plan, step, fault.node);
+                fault.kind == FaultKind::CannotStart
+                && (hasBegunWith(plan, step, fault.node) || m_earlyChecks.hasAsked(fault.node));
             m_cluster.inject(isTooLate ? FaultKind::NeverReturns : fault.kind, fault.node, m_now,
                              fault.lasting);
         }

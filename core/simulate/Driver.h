@@ -3,6 +3,7 @@
 
 #include "core/run/Replay.h"
 #include "core/run/detail/Guards.h"
+#include "core/simulate/EarlyCheckRule.h"
 #include "core/simulate/Looks.h"
 
 #include <limits>
@@ -66,7 +67,7 @@ private:
     friend class Operator;
     friend class TwoCoordinators; // tests/sim
 
-    enum class Work { Answer, Ask, Look, Resume, Command, Confirm, Cancel };
+    enum class Work { Answer, Ask, Poll, Look, Resume, Command, Confirm, Cancel };
     /// When an item is due. Ties are resolved in scheduling order.
     struct Due {
         TimePoint at{};
@@ -135,7 +136,9 @@ private:
     std::optional<Due> m_wake;
     std::optional<Due> m_poll; ///< the next scheduled poll
     TimePoint m_pollNext;      ///< the earliest regular time for the next poll
-    int m_answered = 0;        ///< serial of the last request answered
+    std::optional<TimePoint> m_earlyPollAt;
+    EarlyCheckRule m_earlyChecks;
+    int m_answered = 0; ///< serial of the last request answered
     int m_order = 0;
     qint64 m_events = 0;
     int m_life = 0;

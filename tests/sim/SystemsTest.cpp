@@ -235,6 +235,21 @@ TEST(Mutation, NodeStoppedThatDoesNotComeBack)
     EXPECT_FALSE(isFoundBySingleFaults(test::primaryPlan(2), kAll, "cannot-return"));
 }
 
+TEST(Mutation, StaleEarlyCheckUsed)
+{
+    procedure::Plan plan = test::primaryPlan(3);
+    std::erase_if(plan.steps, [](const procedure::PlanStep& step) {
+        return step.title.english() == u"Health";
+    });
+    const QStringList trace = Driver(plan, kAll, {.traced = true}).run().trace;
+    EXPECT_EQ(trace.filter(QStringLiteral(" preflight ")).size(), 1) << traceOf(plan, {});
+    EXPECT_FALSE(isFoundBySingleFaults(plan, kAll, "stale-checks"));
+
+    plan.stabilisation = Seconds(35); // the model's polls notice the end 5 s late
+    EXPECT_TRUE(isFoundBySingleFaults(plan, {.earlyFresh = false}, "stale-checks"));
+    EXPECT_FALSE(isFoundBySingleFaults(plan, kAll, "stale-checks"));
+}
+
 TEST(Mutation, InventoryNotCompared)
 {
     EXPECT_TRUE(isFoundBySingleFaults(test::primaryPlan(2), {.whole = false}, "not-whole"));

@@ -8,6 +8,7 @@
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Commands.h"
+#include "core/run/detail/EarlyChecks.h"
 #include "core/run/detail/Goal.h"
 #include "core/run/detail/Inspector.h"
 #include "core/run/detail/ScheduledStart.h"
@@ -119,7 +120,9 @@ bool Engine::handle(const event::Started& started)
     }
     m_state.phase = RunPhase::Running;
     m_flow.takeLease(Stage::Between, false);
-    m_flow.request(effect::LookNow{});
+    if (!traitsOf(m_plan.cluster).hasCostlyPolls) { // the first step polls in any case
+        m_flow.request(effect::LookNow{});
+    }
     return true;
 }
 
@@ -137,6 +140,7 @@ bool Engine::handle(const event::Observed& observed)
         countVoters();
     }
     m_flow.noteObserved();
+    noteLapse(m_flow);
     if (m_state.phase == RunPhase::Paused || pausesForHostKey() || pausesForConnection()) {
         return true;
     }
@@ -164,6 +168,7 @@ bool Engine::handle(const event::Observed& observed)
     case Stage::Compare:
     case Stage::Ask: break;
     }
+    checkNextHostEarly(m_flow);
     m_flow.checkDeadline();
     return true;
 }
@@ -309,6 +314,10 @@ bool Engine::handle(const event::Probed& probed)
 
 bool Engine::handle(const event::Inspected& inspected)
 {
+    if (takeEarlyAnswer(m_flow, inspected)) {
+        Inspector(m_flow).judgeEarly();
+        return true;
+    }
     if (!isWaitedFor(inspected.serial, Stage::Preflight)
         && !isWaitedFor(inspected.serial, Stage::Compare)) {
         return false;
@@ -377,6 +386,10 @@ bool Engine::handle(const event::LeaseAnswered& answered)
         return false;
     }
     m_flow.waitFor({error.code, describe(error)});
+    // The operator needs to see the nodes while the run waits.
+    if (!m_state.live.snapshot && traitsOf(m_plan.cluster).hasCostlyPolls) {
+        m_flow.request(effect::LookNow{});
+    }
     if (error.kind == ErrorKind::Conflict) {
         m_flow.pause(QStringLiteral("lease-held"), error.message, error);
     } else {

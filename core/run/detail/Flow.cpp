@@ -134,6 +134,7 @@ void Flow::reenter(Stage stage)
 
 void Flow::takeLease(Stage after, bool lookAll)
 {
+    m_state.watch.early.reset();
     m_state.stageBefore = after;
     m_state.lookAllAfterLease = lookAll;
     m_state.lease = LeaseState::None;
@@ -318,6 +319,7 @@ void Flow::pause(const QString& code, const Text& what, std::optional<Error> err
     m_state.pausedBefore = false;
     m_state.phase = RunPhase::Paused;
     m_state.pausedAt = m_at;
+    m_state.watch.early.reset();
     m_state.attention = std::move(attention);
     touch();
 }

@@ -27,8 +27,10 @@ struct Guards {
     bool window = true;       ///< nothing is begun outside the maintenance window
     bool service = true;      ///< a node that is ready must also serve
     bool preflight = true;    ///< a node is disturbed only if it can come back
-    bool whole = true;        ///< the next node waits until nothing is missing on this one
-    bool inTurn = true;       ///< only an action that allows it starts before its step is reached
+    bool earlyFresh =
+        true;           ///< … by an early check only if that is recent, and nothing came between
+    bool whole = true;  ///< the next node waits until nothing is missing on this one
+    bool inTurn = true; ///< only an action that allows it starts before its step is reached
 };
 
 [[nodiscard]] Transition stepWith(const Guards& guards, const procedure::Plan& plan, RunState state,

@@ -3,6 +3,7 @@
 
 #include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
+#include "core/run/detail/EarlyChecks.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/Timing.h"
 
@@ -115,16 +116,56 @@ bool Inspector::inspectsBefore()
         m_state.nodeOut || !m_state.nodesDown.empty() || m_state.phase == RunPhase::Cancelling;
     for (const NodeId& node : nodesAtStake()) {
         const int clearedAt = m_watch.hosts.contains(node) ? m_watch.hosts.at(node).clearedAt : -1;
-        if (reboots ? clearedAt != m_state.current : clearedAt < 0 && !isMidway) {
-            begin(Stage::Preflight, node);
+        const bool isDue = reboots ? clearedAt != m_state.current : clearedAt < 0 && !isMidway;
+        if (isDue && waitsForChecks(node)) {
             return true;
         }
     }
     return false;
 }
 
+/// False only if an early check has passed, and the step's poll is newer than its answer.
+bool Inspector::waitsForChecks(const NodeId& node)
+{
+    m_watch.asked = node;
+    std::optional<EarlyCheck>& early = m_watch.early;
+    if (early && early->request.node == node && !early->answeredAt) {
+        // Two inspections of one host must not run at once, because checks may start programs.
+        early->isAwaited = true;
+        m_flow.enterStage(Stage::Preflight);
+        return true;
+    }
+    if (!earlyCheckCounts(m_flow, node)) {
+        begin(Stage::Preflight, node);
+        return true;
+    }
+    const EarlyCheck used = *std::exchange(early, std::nullopt);
+    keep(used.passed->checks, Moment::Before);
+    clear(*used.passed);
+    if (used.answeredAt <= m_state.stageSince) {
+        return false;
+    }
+    m_flow.lookIn(Stage::Look);
+    return true;
+}
+
+void Inspector::judgeEarly()
+{
+    if (!m_watch.early->isAwaited || m_state.stage != Stage::Preflight) {
+        return;
+    }
+    const bool counts = earlyCheckCounts(m_flow, m_watch.asked);
+    const EarlyCheck awaited = *std::exchange(m_watch.early, std::nullopt);
+    if (counts) {
+        judgeBefore(*awaited.passed);
+    } else {
+        begin(Stage::Preflight, m_watch.asked);
+    }
+}
+
 void Inspector::noteSent()
 {
+    m_watch.early.reset();
     for (auto& [node, host] : m_watch.hosts) {
         if (std::ranges::count(disturbedBy(m_plan, m_state.current), node) > 0) {
             host.disturbedAt = host.disturbedAt < 0 ? m_state.current : host.disturbedAt;
@@ -242,12 +283,18 @@ void Inspector::judgeBefore(const procedure::Inspection& found)
     if (m_flow.guards().preflight && !passes(found.checks, excused, Moment::Before)) {
         return;
     }
+    clear(found);
+    m_flow.lookIn(Stage::Look); // the quorum check needs answers that are newer than the inspection
+}
+
+void Inspector::clear(const procedure::Inspection& found)
+{
     HostWatch& host = m_watch.hosts[m_watch.asked];
     host.clearedAt = m_state.current;
     if (host.disturbedAt < 0) {
         host.inventory = found.inventory;
     }
-    m_flow.lookIn(Stage::Look); // the quorum check needs answers that are newer than the inspection
+    m_flow.touch();
 }
 
 void Inspector::judgeRepairs(const Results& found)

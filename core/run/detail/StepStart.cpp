@@ -28,7 +28,7 @@ using procedure::StepKind;
 
 namespace {
 
-/// How old a poll may be for the next step to use it too. Actions always poll afresh.
+/// How old a poll may be for the next step to use it too.
 constexpr Millis kSharedPollAgeMax = Seconds(2);
 
 /// A costly poll is not repeated without need.
@@ -36,6 +36,20 @@ bool reusesPolls(Flow& flow)
 {
     return flow.state().engine >= EngineVersion::Verifies
            && traitsOf(flow.plan().cluster).hasCostlyPolls;
+}
+
+/// Whether the quorum check of this step's node has just passed, on the poll that the step shares.
+bool followsGateAtOnce(Flow& flow)
+{
+    const RunState& state = flow.state();
+    int index = state.current - 1;
+    while (index >= 0 && progressAt(state, index).state == StepState::Skipped) {
+        --index;
+    }
+    return state.engine >= EngineVersion::ChecksEarly && index >= 0
+           && stepAt(flow.plan(), index).kind == StepKind::Gate
+           && stepAt(flow.plan(), index).node == flow.step().node
+           && flow.now() - state.stageSince < kSharedPollAgeMax;
 }
 
 /// The verdict, unless the simulator has injected a defect.
@@ -175,9 +189,13 @@ void StepStart::judgeLook()
     const int judged = m_state.current;
     const TimePoint polledAt = m_state.stageSince;
     judgeStep();
-    if (reusesPolls(m_flow) && m_state.phase == RunPhase::Running && m_state.stage == Stage::Look
-        && m_state.current > judged && m_flow.now() - polledAt < kSharedPollAgeMax) {
+    const bool isAtNextStep = m_state.stage == Stage::Look && m_state.current > judged;
+    const bool isAtTarget =
+        m_state.stage == Stage::Target && m_state.engine >= EngineVersion::ChecksEarly;
+    if (reusesPolls(m_flow) && m_state.phase == RunPhase::Running && (isAtNextStep || isAtTarget)
+        && m_flow.now() - polledAt < kSharedPollAgeMax) {
         m_state.stageSince = polledAt;
+        m_state.limitFrom = m_flow.now(); // as for a step, which is how sharesPoll tells
     }
 }
 
@@ -484,9 +502,9 @@ void StepStart::prepareAct()
     const auto isOlder = [this](const NodeRecord& node) {
         return !node.address.isEmpty() && node.attemptedAt < m_state.limitFrom;
     };
-    if (m_state.stageSince < m_state.limitFrom && reusesPolls(m_flow)
+    if (m_state.stageSince < m_state.limitFrom && reusesPolls(m_flow) && !followsGateAtOnce(m_flow)
         && std::ranges::any_of(m_state.live.snapshot->nodes, isOlder)) {
-        m_flow.lookIn(Stage::Look); // an action always gets a poll of its own
+        m_flow.lookIn(Stage::Look); // any other action gets a poll of its own
         return;
     }
     send();

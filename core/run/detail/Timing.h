@@ -38,6 +38,11 @@ constexpr Millis kInspectLimit = std::chrono::minutes(10);
 /// How long services, ports and mounts may take to appear once their node is back.
 constexpr Millis kSlowStartGrace = Seconds(30);
 
+/// How long before the end of a stabilisation the next host's checks may begin.
+constexpr Millis kEarlyCheckLead = Seconds(4);
+/// How long after their beginning the result of those checks counts (docs/limits.md).
+constexpr Millis kEarlyCheckAgeMax = Seconds(6);
+
 /// Jobs often take under a second, and a held connection makes a poll cheap.
 constexpr Millis kPollOfJobs = Millis(500);
 

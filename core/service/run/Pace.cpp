@@ -15,16 +15,36 @@ namespace {
 constexpr Millis kEagerPause{200};
 constexpr Millis kEagerPeriod = Seconds(3);
 constexpr Millis kUndisturbedPause = Seconds(2);
+constexpr Millis kStabilisingInterval = Seconds(1);
 constexpr Millis kFollowPauseMin{50};
 constexpr int kFollowsPerAge = 20;
 
-/// The run waits for work on a host, and has taken nothing out of service.
-bool worksUndisturbed(const run::RunState& state)
+/// The run waits for work on a host. No decision waits for a poll, as the next step polls afresh.
+bool waitsForHost(const run::RunState& state)
 {
     using run::Stage;
-    return !state.nodeOut && state.nodesDown.empty()
-           && (state.stage == Stage::Preflight || state.stage == Stage::Compare
-               || state.stage == Stage::Follow);
+    const bool inspects = state.stage == Stage::Preflight || state.stage == Stage::Compare;
+    return state.stage == Stage::Follow || (inspects && !state.nodeOut && state.nodesDown.empty());
+}
+
+/// Whether the node that the step waits for has been polled since the step began.
+bool hasAwaitedAnswered(const procedure::PlanStep& step, const run::RunState& state)
+{
+    const NodeRecord* awaited =
+        step.node && state.live.snapshot ? state.live.snapshot->node(*step.node) : nullptr;
+    return awaited == nullptr || awaited->attemptedAt >= state.stageSince;
+}
+
+/// Whether the previous step has started this step's job beside its own.
+bool followsParallelJob(const procedure::Plan& plan, const run::RunState& state)
+{
+    const act::Command* command = commandIn(run::stepAt(plan, state.current).act);
+    if (state.current == 0 || command == nullptr || !command->isParallel) {
+        return false;
+    }
+    const act::Command* previous = commandIn(run::stepAt(plan, state.current - 1).act);
+    return previous != nullptr && previous->action == command->action
+           && state.steps[std::size_t(state.current) - 1].attempts > 0;
 }
 
 } // namespace
@@ -43,23 +63,30 @@ TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
     if (state.phase == run::RunPhase::Paused || state.live.overlay || !node.isReachable()) {
         return usual;
     }
-    if (worksUndisturbed(state) && !run::isHandingOver(plan, state, answeredAt)) {
-        return std::max(usual, answeredAt + kUndisturbedPause);
+    if (waitsForHost(state) && !run::isHandingOver(plan, state, answeredAt)) {
+        return std::max(usual, std::max(answeredAt, state.stageSince) + kUndisturbedPause);
     }
     if (state.stage != run::Stage::WaitBack && state.stage != run::Stage::WaitReady) {
         return usual;
     }
     const std::optional<TimePoint>& greenSince = state.live.memory.back.greenSince;
+    const procedure::PlanStep& step = run::stepAt(plan, state.current);
+    const bool isAwaited = step.node.value_or(node.id) == node.id;
+    if (!greenSince && !isAwaited && !hasAwaitedAnswered(step, state)) {
+        return std::max(usual, answeredAt + kUndisturbedPause);
+    }
     if (!greenSince) {
         return answeredAt - state.stageSince < kEagerPeriod ? answeredAt + kEagerPause : usual;
     }
     const TimePoint stableAt = *greenSince + std::max(plan.stabilisation, plan.greenInterval);
-    const bool isAwaited = run::stepAt(plan, state.current).node.value_or(node.id) == node.id;
     if (askedAt >= stableAt) {
         return usual;
     }
+    if (isAwaited) {
+        return std::min(std::max(usual, askedAt + kStabilisingInterval), stableAt);
+    }
     // The other nodes are polled afresh before the next one leaves.
-    return isAwaited ? std::min(usual, stableAt) : std::max(usual, answeredAt + kUndisturbedPause);
+    return std::max(usual, answeredAt + kUndisturbedPause);
 }
 
 bool needsFreshPoll(const procedure::Plan& made, const run::RunState& state, const NodeId& node)
@@ -68,9 +95,13 @@ bool needsFreshPoll(const procedure::Plan& made, const run::RunState& state, con
         || state.stage != run::Stage::Look) {
         return true;
     }
-    const procedure::PlanStep& step = run::stepAt(run::planOf(made, state), state.current);
+    const procedure::Plan& plan = run::planOf(made, state);
+    const procedure::PlanStep& step = run::stepAt(plan, state.current);
+    const bool standsAlone =
+        step.span == procedure::Span::None
+        || (step.span == procedure::Span::Nodes && followsParallelJob(plan, state));
     return commandIn(step.act) == nullptr || effectsOf(step).handsOver || run::takesAway(step)
-           || step.span != procedure::Span::None || step.node.value_or(node) == node;
+           || !standsAlone || step.node.value_or(node) == node;
 }
 
 Millis pauseBeforeFollowing(const procedure::Plan& plan, const run::RunState& state, Millis usual,

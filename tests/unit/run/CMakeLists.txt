@@ -3,6 +3,7 @@ quorate_test(NAME run_unit IN engine_tests LABEL unit
   SOURCES
     ../procedure/OutageSamples.cpp
     CheckpointTest.cpp
+    EarlyChecksTest.cpp
     GuidedTest.cpp
     JobsTest.cpp
     LeftOutTest.cpp

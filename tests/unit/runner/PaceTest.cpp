@@ -43,8 +43,37 @@ protected:
     test::RunBench m_bench{test::primaryPlan(3)};
 };
 
-TEST_F(Pace, ChecksShareAPollButAnActionGetsItsOwn)
+TEST_F(Pace, AnActionUsesThePollOfTheQuorumCheckJustBeforeIt)
 {
+    reach("Gate");
+    const std::size_t sent = m_bench.acts.size();
+    const SnapshotPtr asked = m_bench.snapshot();
+    for (int times = 0; times < 3; ++times) {
+        m_bench.wait(Millis(100));
+        m_bench.feed(run::event::Observed{asked});
+    }
+    EXPECT_EQ(m_bench.current().title.english(), QStringLiteral("Install"));
+    EXPECT_EQ(m_bench.acts.size(), sent + 1);
+}
+
+TEST_F(Pace, AnActionThatIsLateForThatPollGetsItsOwn)
+{
+    reach("Gate");
+    const std::size_t sent = m_bench.acts.size();
+    const SnapshotPtr asked = m_bench.snapshot();
+    for (int times = 0; times < 4; ++times) {
+        m_bench.wait(Millis(700));
+        m_bench.feed(run::event::Observed{asked});
+    }
+    EXPECT_EQ(m_bench.current().title.english(), QStringLiteral("Install"));
+    EXPECT_EQ(m_bench.acts.size(), sent);
+    m_bench.look();
+    EXPECT_EQ(m_bench.acts.size(), sent + 1);
+}
+
+TEST_F(Pace, ChecksShareAPollButAnyOtherActionGetsItsOwn)
+{
+    m_bench.plan.steps.at(2).kind = procedure::StepKind::Checks;
     reach("Gate");
     const std::size_t sent = m_bench.acts.size();
     const SnapshotPtr asked = m_bench.snapshot();
@@ -67,6 +96,31 @@ TEST_F(Pace, OtherHostsArePolledAfreshUnlessTheStepLeavesThemAlone)
         m_bench.stepTo(QLatin1String(title));
         EXPECT_TRUE(needsFreshPoll(m_bench.plan, m_bench.state, m_bench.leader)) << title;
     }
+}
+
+TEST_F(Pace, TheTargetIsJudgedByThePollOfTheFinalCheck)
+{
+    procedure::PlanStep last{.id = StepId{QStringLiteral("last")}};
+    last.kind = procedure::StepKind::Checks;
+    last.title = QStringLiteral("Final");
+    m_bench.plan.steps.push_back(last);
+    m_bench.state = run::initialState(m_bench.plan, m_bench.state.id);
+    reach("Final");
+    const SnapshotPtr asked = m_bench.snapshot();
+    for (int times = 0; times < 2; ++times) {
+        m_bench.wait(Millis(100));
+        m_bench.feed(run::event::Observed{asked});
+    }
+    EXPECT_EQ(m_bench.state.phase, run::RunPhase::Succeeded);
+}
+
+TEST_F(Pace, HostsArePolledBeforeTheFirstStepOnlyIfTheLeaseIsNotGranted)
+{
+    const run::Effect poll = run::effect::LookNow{};
+    m_bench.feed(run::event::Started{m_bench.state.id, QStringLiteral("ops"), {}});
+    EXPECT_EQ(std::ranges::count(m_bench.effects, poll), 0);
+    m_bench.feed(run::event::LeaseAnswered{false, fail(cancelledError())});
+    EXPECT_EQ(std::ranges::count(m_bench.effects, poll), 1);
 }
 
 TEST_F(Pace, AnOldPollIsNotShared)
@@ -140,10 +194,53 @@ TEST_F(Pace, PollsSlowDownWhileEveryNodeIsInService)
     EXPECT_EQ(pauseMs(Millis(10)), 2000);
 }
 
-TEST_F(Pace, PollsKeepTheirPaceWhileANodeIsOut)
+TEST_F(Pace, PollsSlowDownDuringAJobThatHasTakenANodeOut)
 {
     followJob("Install");
-    EXPECT_EQ(pauseMs(Millis(10)), 500);
+    EXPECT_EQ(pauseMs(Millis(10)), 2000);
+}
+
+TEST_F(Pace, AStabilisingNodeIsPolledEverySecond)
+{
+    reach("Wait");
+    m_bench.look();
+    EXPECT_EQ(pauseMs(Millis(10)), 990);
+}
+
+TEST_F(Pace, ItsPeersArePolledEagerlyOnlyOnceTheAwaitedNodeHasAnswered)
+{
+    reach("Wait");
+    const auto peerPause = [this] {
+        const NodeRecord peer = *m_bench.snapshot()->node(m_bench.leader);
+        return nextPollAt(m_bench.plan, m_bench.state, peer, m_bench.now) - m_bench.now;
+    };
+    m_bench.node(3).state = NodeState::NotReady;
+    m_bench.lookWith([this](NodeRecord& node) {
+        if (node.id == m_bench.current().node) {
+            node.attemptedAt = m_bench.state.stageSince - Seconds(1);
+        }
+    });
+    EXPECT_EQ(peerPause(), Seconds(2));
+    m_bench.look();
+    EXPECT_EQ(peerPause(), Millis(200));
+}
+
+TEST_F(Pace, AJobThatWasStartedBesideAnotherPollsOnlyItsOwnHost)
+{
+    procedure::PlanStep& first = m_bench.plan.steps.front();
+    first.span = procedure::Span::Nodes;
+    std::get<act::Command>(*first.act).isParallel = true;
+    procedure::PlanStep second = first;
+    second.id = StepId{QStringLiteral("second")};
+    second.title = QStringLiteral("Second");
+    second.node = m_bench.plan.order.at(1);
+    m_bench.plan.steps.insert(m_bench.plan.steps.begin() + 1, second);
+    m_bench.state = run::initialState(m_bench.plan, m_bench.state.id);
+    reach("Backup");
+    EXPECT_TRUE(needsFreshPoll(m_bench.plan, m_bench.state, m_bench.leader));
+    m_bench.stepTo(QStringLiteral("Second"));
+    EXPECT_FALSE(needsFreshPoll(m_bench.plan, m_bench.state, m_bench.leader));
+    EXPECT_TRUE(needsFreshPoll(m_bench.plan, m_bench.state, *second.node));
 }
 
 TEST_F(Pace, OnlyAYoungJobOnAConnectedHostIsFollowedClosely)
