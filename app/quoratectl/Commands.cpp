@@ -12,6 +12,12 @@
 #include <QTimer>
 
 namespace quorate::ctl {
+namespace {
+
+/// One discovery serves the plan, the upload and the checks of a command, unless they take longer.
+constexpr Millis kOneCommand = std::chrono::minutes(1);
+
+} // namespace
 
 const Commands& commands()
 {
@@ -43,6 +49,7 @@ Handler inSession(std::function<void(Session&)> start)
         service::Services::Options options;
         options.home = arguments.home();
         options.userName = os::userName();
+        options.findingsFresh = kOneCommand;
         options.onKeychainWait = [] {
             printError(Text::tr("Waiting for the keychain. You may need to unlock it…"));
         };

@@ -29,6 +29,8 @@ struct PlatformRequest {
     /// Load and store what was discovered on a host. May be null.
     std::function<QByteArray(const ClusterFileNode& host)> loadFindings{};
     std::function<void(const ClusterFileNode& host, const QByteArray& findings)> storeFindings{};
+    /// How long a discovery serves further plans and checks, as one request makes several.
+    Millis findingsFresh = Seconds(5);
 };
 
 /// A check before sign-in: does the node respond, and is its certificate trusted?

@@ -64,6 +64,7 @@ void usePlatforms(Context& context, QObject* root)
                 .arg(clusterKindOf(file.system.id, file.settings), addressText(host.address),
                      file.sshConfig);
         };
+        request.findingsFresh = context.findingsFresh.value_or(request.findingsFresh);
         request.loadFindings = [&context, keyOf](const ClusterFileNode& host) {
             return context.store.setting(keyOf(host), {}).value_or(QString()).toUtf8();
         };

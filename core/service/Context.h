@@ -31,6 +31,7 @@ struct Context {
     QString userName{}; ///< the acting user
     QString hostName{}; ///< this computer's name, for leases
     QString home{};
+    std::optional<Millis> findingsFresh{};        ///< as in PlatformRequest
     Millis pollForeground{Seconds(2)};            ///< docs/limits.md, k9s
     std::shared_ptr<const ReportMaker> reports{}; ///< null: no reports
     /// Called with a description once a wait for something external exceeds two seconds, and with

@@ -124,6 +124,7 @@ Result<std::unique_ptr<Services>> Services::open(const Options& options)
     if (!context.reports) {
         context.reports = makeReportMaker(clock, context.actor(), programName());
     }
+    context.findingsFresh = options.findingsFresh;
     context.pollForeground = options.pollForeground.value_or(context.pollForeground);
     usePlatforms(context, &parts->root);
     parts->systems = std::make_unique<Systems>(context);

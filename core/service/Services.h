@@ -41,6 +41,7 @@ public:
         bool useKeychain = true;
         std::function<void()> onKeychainWait{};       ///< called after waiting 2 s for the keychain
         std::optional<Millis> pollForeground{};       ///< default 2 s
+        std::optional<Millis> findingsFresh{};        ///< as in PlatformRequest
         std::shared_ptr<const ReportMaker> reports{}; ///< null: use core/report
         /// Lets tests intercept journal access. The returned journal must outlive the services.
         std::function<run::Journal&(run::Journal&)> wrapJournal{};

@@ -124,6 +124,7 @@ public:
         if (!action) {
             return ready<OperationId>(fail(action.error()));
         }
+        m_hosts.discoverer().outdate();
         if (action->command.isJob) {
             return m_jobs.start(action->node, action->command, key.value, std::move(stop));
         }
@@ -139,9 +140,12 @@ public:
             found != m_actions.end() && found->second.command.isJob
                 ? m_jobs.status(found->second.node, found->second.command, operation.value)
                 : ready<OperationStatus>(m_direct.status(operation.value));
-        return andThen(status, [operation](OperationStatus of) {
-            of.id = operation;
-            return Result<OperationStatus>(std::move(of));
+        return m_hosts.then<OperationStatus>(status, [this, operation](Result<OperationStatus> of) {
+            if (of) {
+                noteProgress(operation, *of);
+                of->id = operation;
+            }
+            return of;
         });
     }
 
@@ -298,6 +302,17 @@ private:
             .map([&](const NodeId& other) {
                 return Action{other, command};
             });
+    }
+
+    void noteProgress(const OperationId& operation, const OperationStatus& status)
+    {
+        Discoverer& discoverer = m_hosts.discoverer();
+        discoverer.outdate();
+        const auto action = m_actions.find(operation.value);
+        if (action != m_actions.end() && action->second.command.takesNodeAway) {
+            discoverer.noteRestart(action->second.node,
+                                   status.state == OperationStatus::State::Running);
+        }
     }
 
     /// Keeps the action for `follow`, which is given only its key.

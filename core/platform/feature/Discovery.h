@@ -23,6 +23,8 @@ public:
     [[nodiscard]] virtual Async<Discovered> examine(NodeId node) = 0;
     /// The same, but Discovered::error is a failure.
     [[nodiscard]] virtual Async<Discovered> discover(NodeId node) = 0;
+    /// The next plan or check examines its hosts again, however recently that was done.
+    virtual void outdate() = 0;
     /// What is known, without contacting the host.
     [[nodiscard]] virtual systems::Findings findings(const NodeId& node) const = 0;
 };

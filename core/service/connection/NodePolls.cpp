@@ -173,7 +173,9 @@ Async<bool> NodePolls::pollAll()
     const TimePoint now = m_clock.now();
     for (std::size_t index = 0; index < m_polls.size(); ++index) {
         const Poll& poll = m_polls[index];
-        if (!poll.isUnderWay() || now - poll.startedAt > kJoinMax) {
+        // A first poll of a host spends its time signing in, and nothing can have been done since.
+        const bool isFirstOfHost = m_limits.rests && poll.answered == 0;
+        if (!poll.isUnderWay() || (now - poll.startedAt > kJoinMax && !isFirstOfHost)) {
             ask(index);
         }
         waiter.generations.push_back(poll.generation);

@@ -4,6 +4,7 @@
 #include "core/base/Log.h"
 #include "core/domain/ClusterTraits.h"
 #include "core/os/Workstation.h"
+#include "core/platform/feature/Discovery.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/change/Inspect.h"
 #include "core/service/cluster/StatusWords.h"
@@ -48,7 +49,14 @@ Runner::Inspect inspectorOf(Context& context, ClusterService& cluster, const pro
              .inspectsHosts) { // the status has none until the keychain has answered
         return {};
     }
-    return std::bind_front(inspect, std::ref(context), std::ref(cluster));
+    return [&context, &cluster](const procedure::InspectionRequest& request,
+                                const std::stop_token& stop) {
+        // Nothing signals an edit on disk, so a node's checks never rely on an earlier discovery.
+        if (const auto discovery = cluster.platform().offered<platform::Discovery>()) {
+            (*discovery)->outdate();
+        }
+        return inspect(context, cluster, request, stop);
+    };
 }
 
 Result<void> noteCommand(Context& context, const store::RunRow& row, const Text& done)

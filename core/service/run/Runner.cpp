@@ -92,6 +92,7 @@ Result<void> Runner::start(const std::vector<QString>& acceptedWarnings, const Q
     }
     m_loaded = true;
     m_driver = startedBy;
+    m_isJustAdmitted = inherited == nullptr;
     if (!feed(run::event::Started{.run = m_state.id,
                                   .startedBy = startedBy,
                                   .acceptedWarnings = acceptedWarnings,
@@ -144,6 +145,7 @@ Result<void> Runner::resume(const QString& by)
     }
     m_wish.reset();
     m_old = false;
+    m_isJustAdmitted = false;
     m_driver = by;
     if (!feed(run::event::Resumed{by})) {
         return fail(m_journalError.value_or(makeError(ErrorKind::Precondition,
@@ -360,6 +362,7 @@ bool Runner::noticeGap()
     }
     run::beginGap(m_state);
     ++m_life;
+    m_isJustAdmitted = false;
     m_stop.request_stop();
     m_stop = std::stop_source();
     m_wakeAt.reset();
@@ -496,8 +499,13 @@ void Runner::start(const run::effect::AcquireLease& effect)
         const auto confirm = [publisher = QPointer(m_publisher.get())](bool) {
             return publisher ? publisher->confirm() : ready<bool>(fail(cancelledError()));
         };
-        whenAnswered(andThen(m_platform.prepare(m_stop.get_token()), confirm),
-                     [this, effect](const Result<bool>& asked) { acquireLease(effect, asked); });
+        // On hosts, this would only repeat the discovery of the admission.
+        const bool isPrepared =
+            std::exchange(m_isJustAdmitted, false) && m_platform.capabilities().areFixed;
+        whenAnswered(
+            andThen(isPrepared ? ready<bool>(true) : m_platform.prepare(m_stop.get_token()),
+                    confirm),
+            [this, effect](const Result<bool>& asked) { acquireLease(effect, asked); });
     });
 }
 

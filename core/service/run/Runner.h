@@ -151,6 +151,7 @@ private:
     QString m_driver;   ///< who started or last resumed the run
     bool m_old = false; ///< a gap occurred while waiting for a person: must be resumed first
     Millis m_leaseLife{0};
+    bool m_isJustAdmitted = false; ///< until the first request for the lease
     bool m_loaded = false;
     bool m_isHurried = false; ///< by CancelNow
     bool m_releasing = false;

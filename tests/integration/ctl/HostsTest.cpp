@@ -261,6 +261,71 @@ TEST_F(CtlHosts, aLeaderHandsOverBeforeItsReboot)
     EXPECT_EQ(hosts.read("a/actions"), "hand-over\nreboot\n");
 }
 
+/// The check sees the file "configuration" only through discovery. A restart runs the file "edit".
+constexpr const char* kRestartingSystem = R"yaml(
+format: 2
+id: demo
+title: demo
+ssh: {sudo: false}
+rules: [{at-least: 1}]
+settings: [{id: port, default: "80"}]
+discover:
+  answers: {file: {run: 'echo discovery >>"$HOST/events"; cat "$HOST/configuration"', as: pairs}}
+  jq: '{found: true, settings: .file.pairs}'
+poll:
+  answers: {started: {run: 'cat "$HOST/started"'}}
+  jq: '{ready: true, version: "1.0", instance: "at\(.started.text)"}'
+preflight:
+  port:
+    title: The port is usable
+    run: 'echo check >>"$HOST/events"; ! echo "$discovered" | grep -x port=0'
+    cure: Choose another port.
+actions:
+  restart:
+    restarts: service
+    run: 'echo restart >>"$HOST/events"; printf 1 >"$HOST/started"; sh "$HOST/../edit"'
+    check: 'true'
+)yaml";
+
+class CtlRestart : public CtlHosts {
+protected:
+    void SetUp() override
+    {
+        hosts.write("home/systems/demo/system.yaml", kRestartingSystem);
+        hosts.write("edit", "");
+        hosts.write("a/configuration", "port=1\n");
+        hosts.write("b/configuration", "port=2\n");
+        acceptDefinitions();
+        call("connect --system demo a b --environment test");
+        hosts.write("a/events", "");
+        hosts.write("b/events", "");
+    }
+
+    static constexpr const char* kRestart =
+        "upgrade --procedure demo-restart --param stabilisation=1s --yes";
+};
+
+TEST_F(CtlRestart, aHostIsDiscoveredForTheCommandBeforeItsChecksAndAfterItsRestart)
+{
+    call(kRestart);
+    for (const QByteArray host : {"a", "b"}) {
+        const QByteArrayList events = hosts.read(host + "/events").split('\n');
+        EXPECT_EQ(events.first(4).join(' '), "discovery check discovery check");
+        // On a slow machine, the early checks of the second host are too old, and are repeated.
+        const qsizetype repeats = events.count("check") - 2;
+        EXPECT_EQ(events.mid(4 + 2 * repeats).join(' '), "restart discovery ");
+    }
+}
+
+TEST_F(CtlRestart, aConfigurationThatIsEditedInMidRunStopsTheRunBeforeItsHost)
+{
+    hosts.write("edit", R"(for host in a b; do echo port=0 >"$HOST/../$host/configuration"; done)");
+    call(kRestart, 1);
+    EXPECT_EQ(call("run show").last().value(u"run")[u"attention"][u"code"].toString(),
+              u"preflight-failed");
+    EXPECT_EQ((hosts.read("a/events") + hosts.read("b/events")).count("restart"), 1);
+}
+
 TEST_F(CtlHosts, aRunLimitsWhatCanBeEdited)
 {
     call("connect --system demo a b --environment test");

@@ -21,6 +21,7 @@ poll:
   jq: '{ready: .p.ok, instance: .p.pairs.at, facts: {port: .p.pairs.port}}'
 actions:
   reboot: {run: "true"}
+  restart: {run: 'rm "$HOST/started"; until [ -e "$HOST/started" ]; do sleep 0.05; done'}
   drain: {host: $balancer, run: "true"}
 )yaml";
 
@@ -110,6 +111,47 @@ TEST_F(HostDiscovery, AChangeWithoutARestartIsFoundByChecksAndInTime)
     write("a/running", "port=12\n");
     clock->advance(std::chrono::minutes(10));
     EXPECT_EQ(portOn(*open(kDiscovering), a), u"12"_qs);
+}
+
+TEST_F(HostDiscovery, OneDiscoveryServesACommandUntilSomethingMayHaveChanged)
+{
+    opening.findingsFresh = std::chrono::minutes(1);
+    const auto platform = open(kDiscovering);
+    const auto discoveriesAfterPlanning = [&] {
+        EXPECT_TRUE(test::waitFor(platform->prepare({})).has_value());
+        EXPECT_EQ(portOn(*platform, a), u"10"_qs);
+        EXPECT_TRUE(
+            test::waitFor(platform->offered<Inspections>().value()->inspect({.node = a}, {})));
+        return read("a/examined").count('\n');
+    };
+    EXPECT_EQ(discoveriesAfterPlanning(), 1);
+    clock->advance(Seconds(59));
+    EXPECT_EQ(discoveriesAfterPlanning(), 1);
+    platform->offered<Discovery>().value()->outdate();
+    EXPECT_EQ(discoveriesAfterPlanning(), 2);
+    ASSERT_EQ(carryOut(*platform, act::Command{.run = {u"true"_qs}}).state,
+              OperationStatus::State::Succeeded);
+    EXPECT_EQ(discoveriesAfterPlanning(), 3);
+    clock->advance(Seconds(60));
+    EXPECT_EQ(discoveriesAfterPlanning(), 4);
+}
+
+TEST_F(HostDiscovery, AServiceThatAJobHasStoppedIsExaminedOnlyOnceNobodyFollowsThatJob)
+{
+    const auto platform = open(kDiscovering);
+    ASSERT_EQ(portOn(*platform, a), u"10"_qs);
+    const act::Command restart = definitionOf(kDiscovering)->actions.at(u"restart"_qs);
+    ASSERT_TRUE(test::waitFor(platform->perform({a}, restart, {u"run/1"_qs}, {})));
+    follow(*platform, u"run/1"_qs,
+           [this](const OperationStatus&) { return !QFile::exists(path("a/started")); });
+    write("a/running", "port=11\n");
+    for (int polls = 0; polls < 3; ++polls) {
+        EXPECT_EQ(portOn(*platform, a), u"10"_qs);
+    }
+    clock->advance(Seconds(5));
+    EXPECT_EQ(portOn(*platform, a), u"11"_qs);
+    write("a/started", "at=2\n");
+    EXPECT_EQ(follow(*platform, u"run/1"_qs).state, OperationStatus::State::Succeeded);
 }
 
 TEST_F(HostDiscovery, WhatAHostSaysStaysDataAndNamesNoOtherHost)

@@ -12,16 +12,12 @@ namespace {
 
 constexpr Millis kDiscoveryTimeout = Seconds(30);
 constexpr Millis kRediscoverAfter = Seconds(30); ///< while a node is not ready
-constexpr Millis kFindingsFresh = Seconds(5);    ///< starting a run asks several times
+/// A job that is no longer followed counts as running for this long.
+constexpr Millis kRestartReportLife = Seconds(5);
 /// A reload can add an address or a certificate without a restart.
 constexpr Millis kFindingsAgeMax = std::chrono::minutes(10);
 /// A first poll waits this long for the kinds of the other hosts, which decide who votes.
 constexpr Millis kKindsWait = Seconds(5);
-
-bool wasJustExamined(const std::optional<TimePoint>& examinedAt, TimePoint now)
-{
-    return examinedAt && now - *examinedAt < kFindingsFresh;
-}
 
 /// A stored record without a kind that may have passed by the time it is read, such as learner.
 QJsonObject withoutTransientKind(const systems::Definition& definition, QJsonObject stored)
@@ -105,6 +101,7 @@ Result<Discovered> Discoverer::take(const NodeId& node, const QJsonObject& answe
             known.findings = found;
         }
         known.isExpired = false;
+        known.isOutdated = false;
         known.examinedAt = known.foundAt = m_hosts.now();
         known.state.clear();
         store(node);
@@ -187,8 +184,10 @@ Async<bool> Discoverer::afterPoll(const NodeId& node, const Trial& trial)
     const Variables before = m_hosts.variables(node);
     const bool isReady = trial.observation && trial.observation->self.state == NodeState::Ready;
     // Examining takes seconds, in which the node would still be shown as ready.
-    if (std::exchange(known.wasReady, isReady) && trial.observation && !isReady
-        && !known.isExpired) {
+    const bool hasJustFailed =
+        std::exchange(known.wasReady, isReady) && trial.observation && !isReady;
+    const bool restarts = !isReady && m_hosts.now() < known.restartsUntil;
+    if ((hasJustFailed || restarts) && !known.isExpired) {
         return ready<bool>(false);
     }
     const QString state = stateOf(node, isReady ? trial.observation->self.bootId : QString());
@@ -197,7 +196,7 @@ Async<bool> Discoverer::afterPoll(const NodeId& node, const Trial& trial)
     // While the service fails, what has vanished may be the cause, and must not be forgotten.
     const bool isOld = isReady && trial.observation->self.service.serving.value_or(true)
                        && m_hosts.now() - known.foundAt >= kFindingsAgeMax;
-    const bool isOutdated =
+    const bool isDue =
         isOld || (!isFresh && known.state != state)
         || (!isReady
             && (!known.examinedAt || m_hosts.now() - *known.examinedAt >= kRediscoverAfter));
@@ -209,7 +208,7 @@ Async<bool> Discoverer::afterPoll(const NodeId& node, const Trial& trial)
         }
         return m_hosts.variables(node) != before;
     };
-    if (m_hosts.definition()->discover.jq.isEmpty() || !(known.isExpired || isOutdated)) {
+    if (m_hosts.definition()->discover.jq.isEmpty() || !(known.isExpired || isDue)) {
         return ready<bool>(finish());
     }
     return andThen(discover(node), [finish](const Discovered&) { return finish(); });
@@ -225,17 +224,34 @@ QString Discoverer::stateOf(const NodeId& node, const QString& instance) const
             .toHex());
 }
 
+bool Discoverer::wasJustExamined(const Known& known) const
+{
+    return known.examinedAt && !known.isOutdated
+           && m_hosts.now() - *known.examinedAt < m_request.findingsFresh;
+}
+
+void Discoverer::outdate()
+{
+    for (auto& [node, known] : m_known) {
+        known.isOutdated = true;
+    }
+}
+
 void Discoverer::expire()
 {
     for (auto& [node, known] : m_known) {
-        known.isExpired = !wasJustExamined(known.examinedAt, m_hosts.now());
+        known.isExpired = !wasJustExamined(known);
     }
+}
+
+void Discoverer::noteRestart(const NodeId& node, bool isUnderWay)
+{
+    m_known[node].restartsUntil = isUnderWay ? m_hosts.now() + kRestartReportLife : TimePoint();
 }
 
 Async<bool> Discoverer::refresh(const NodeId& node)
 {
-    if (m_hosts.definition()->discover.jq.isEmpty()
-        || wasJustExamined(m_known[node].examinedAt, m_hosts.now())) {
+    if (m_hosts.definition()->discover.jq.isEmpty() || wasJustExamined(m_known[node])) {
         return ready<bool>(true);
     }
     return m_hosts.then<bool>(discover(node), [](const Result<Discovered>& found) {

@@ -14,6 +14,7 @@ public:
 
     [[nodiscard]] Async<Discovered> examine(NodeId node) override;
     [[nodiscard]] Async<Discovered> discover(NodeId node) override;
+    void outdate() override;
     [[nodiscard]] systems::Findings findings(const NodeId& node) const override;
 
     /// Examines the host if nothing is known about it.
@@ -21,11 +22,13 @@ public:
     /// Examines it again if the findings may be outdated. True if its settings have changed.
     /// If the node has just stopped being ready, that is left to the next poll.
     [[nodiscard]] Async<bool> afterPoll(const NodeId& node, const Trial& trial);
-    /// No poll ends before its host has been examined again.
+    /// No poll ends before its host has been examined again, unless that has just been done.
     void expire();
     /// Examines the host again, unless that has just been done. If it fails, the findings stay.
     [[nodiscard]] Async<bool> refresh(const NodeId& node);
     [[nodiscard]] bool isBusy() const;
+    /// While a job restarts the service, polls do not examine what it has half done.
+    void noteRestart(const NodeId& node, bool isUnderWay);
 
 private:
     struct Known {
@@ -35,6 +38,8 @@ private:
         QString state{};     ///< stateOf the host when it was examined; empty: the next poll tells
         TimePoint foundAt{}; ///< also by an earlier process
         std::optional<TimePoint> examinedAt{};
+        TimePoint restartsUntil{};
+        bool isOutdated = false; ///< something may have changed the host since `examinedAt`
         bool isExpired = false;
         bool wasReady = false; ///< at the last poll
         std::vector<Resolver<Discovered>> waiting{};
@@ -42,6 +47,7 @@ private:
 
     [[nodiscard]] Result<Discovered> take(const NodeId& node, const QJsonObject& answers,
                                           const QJsonObject& output);
+    [[nodiscard]] bool wasJustExamined(const Known& known) const;
     [[nodiscard]] Async<bool> waitForKinds();
     /// A hash of what the findings depend on. `instance` is empty unless the node is ready.
     [[nodiscard]] QString stateOf(const NodeId& node, const QString& instance) const;
