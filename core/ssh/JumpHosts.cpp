@@ -190,11 +190,27 @@ JumpHosts::JumpHosts(Prompts& prompts)
 
 JumpHosts::~JumpHosts() = default;
 
+Async<QString> JumpHosts::optionsOf(const Login& login)
+{
+    std::vector<Resolver<QString>>& callers = m_reading[login.key()];
+    Async<QString> options = callers.emplace_back().future();
+    if (callers.size() > 1) {
+        return options;
+    }
+    deliver(querySsh(login.host, QStringList{QStringLiteral("-G")} + login.arguments(), this), this,
+            [this, key = login.key()](const Result<QString>& read) {
+                for (const Resolver<QString>& caller : std::exchange(m_reading[key], {})) {
+                    caller.resolve(read);
+                }
+            });
+    return options;
+}
+
 Async<Route> JumpHosts::route(const Login& login, QObject* ticket)
 {
     const Resolver<Route> out;
-    deliver(querySsh(login.host, QStringList{QStringLiteral("-G")} + login.arguments(), ticket),
-            this, [this, login, out, ticket = QPointer(ticket)](const Result<QString>& read) {
+    deliver(optionsOf(login), this,
+            [this, login, out, ticket = QPointer(ticket)](const Result<QString>& read) {
                 const QString options = read.value_or(QString()); // the login will report the error
                 const auto jump = jumpIn(options, login.config);
                 if (!jump || !ticket) {

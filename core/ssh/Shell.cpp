@@ -10,6 +10,22 @@ namespace {
 /// The limit is long, because a host in trouble may refuse a new login.
 constexpr Millis kStallMax = std::chrono::minutes(10);
 
+/// bash reads a pipe one byte at a time, so head fetches a long request for it. Any other shell,
+/// and bash without a working head, reads the same text as its next command.
+constexpr const char* kTakeFunction =
+    R"sh(q_take() { [ -z "${BASH_VERSION-}" ] || eval "$(head -c "$1")"; }
+)sh";
+/// Below this, the start of head costs more than it saves.
+constexpr qsizetype kLongRequestBytes = 2000;
+
+QByteArray withTake(const QByteArray& request)
+{
+    if (request.size() < kLongRequestBytes) {
+        return request;
+    }
+    return "q_take " + QByteArray::number(request.size()) + '\n' + request;
+}
+
 } // namespace
 
 Shell::Shell(Login login, QByteArray prelude, Prompts& prompts, std::shared_ptr<const Clock> clock,
@@ -64,7 +80,7 @@ void Shell::open(bool toFallback)
     m_isOnFallback = toFallback;
     m_client = new Client(login, m_prompts, this);
     connect(m_client, &Client::ready, this, [this] {
-        m_client->process().write(m_prelude + '\n');
+        m_client->process().write(kTakeFunction + m_prelude + '\n');
         sendNext();
     });
     connect(m_client, &Client::received, this, &Shell::receive);
@@ -96,8 +112,9 @@ void Shell::sendNext()
             m_patience.start(next.timeout);
         }
         // One compound command, so that a request that is cut short does not run in part.
-        m_client->process().write("{ printf " + m_marker + "; (eval " + shellQuote(next.script)
-                                  + ") </dev/null 2>&1; printf " + m_marker + "%03d $?; }\n");
+        m_client->process().write(withTake("{ printf " + m_marker + "; (eval "
+                                           + shellQuote(next.script) + ") </dev/null 2>&1; printf "
+                                           + m_marker + "%03d $?; }\n"));
     }
 }
 

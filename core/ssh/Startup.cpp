@@ -15,9 +15,15 @@ QByteArray startupScript(const QByteArray& marker, bool sudo)
     }
     // With a rule that needs no password, sudo also lists the user's rights without one.
     // sudo-rs counts a refused -n as a failed login, so it is started without, and killed at its
-    // prompt.
+    // prompt. Any other sudo is asked for the shell at once, and q_try_sudo returns only a refusal.
     return QByteArray(R"sh(q_is_rs=; q_try_sudo() {
-  [ -n "$q_is_rs" ] || { LC_ALL=C sudo -n sh -c : 2>&1 </dev/null; return; }
+  if [ -n "$q_is_rs" ]; then said=$(q_try_sudo_rs); return; fi
+  { said=$(LC_ALL=C sudo -n sh -c 'LC_ALL=$1; [ "$1" ] || unset LC_ALL; printf %s @ G >&2; printf %s @ R; exec sh 2>&1' \
+    sh "${LC_ALL-}" 2>&1 >&3 3>&-); } 3>&1
+  status=$?
+  case $said in *@G*) exit "$status" ;; esac
+  return 1
+}; q_try_sudo_rs() {
   sh -c 'echo $$; exec sleep 600' | {
     read -r feeder
     LC_ALL=C sh -c 'echo $$; exec sudo -S sh -c "printf %s @ G"' 2>&1 | {
@@ -33,7 +39,7 @@ QByteArray startupScript(const QByteArray& marker, bool sudo)
   }
 } 2>/dev/null; if [ "$(id -u)" = 0 ]; then
   printf @R
-elif printf @S; case $(sudo -V 2>&1 </dev/null) in sudo-rs*) q_is_rs=yes ;; esac; said=$(q_try_sudo); then
+elif printf @S; case $(sudo -V 2>&1 </dev/null) in sudo-rs*) q_is_rs=yes ;; esac; q_try_sudo; then
   exec sudo -n sh -c 'printf %s @ R; exec sh' 2>&1
 elif [ "${said#*password is required}" = "${said#*authentication is required}" ]; then
   printf %s "$said"

@@ -8,6 +8,7 @@
 #include "core/os/Os.h"
 #include "core/ssh/Config.h"
 #include "core/ssh/Diagnosis.h"
+#include "core/ssh/JumpHosts.h"
 
 #include <QCryptographicHash>
 #include <QRegularExpression>
@@ -226,10 +227,10 @@ Async<Output> runBare(const Transfer& transfer, const QString& command, Millis t
     return task->result();
 }
 
-Async<QString> resolveHost(const Login& login, QObject* owner)
+Async<QString> resolveHost(const Login& login, Prompts& prompts)
 {
     return andThen(
-        querySsh(login.host, QStringList{QStringLiteral("-G")} + login.arguments(), owner),
+        prompts.jumpHosts().optionsOf(login),
         [](const QString& options) -> Result<QString> { return optionIn(options, "hostname"); });
 }
 

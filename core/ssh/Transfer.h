@@ -30,6 +30,6 @@ struct Transfer {
                                     Millis timeout);
 
 /// The host name that ssh connects to, after applying the user's configuration.
-[[nodiscard]] Async<QString> resolveHost(const Login& login, QObject* owner);
+[[nodiscard]] Async<QString> resolveHost(const Login& login, Prompts& prompts);
 
 } // namespace quorate::ssh

@@ -254,7 +254,7 @@ TEST_F(Logins, TheRequestToTouchAKeyIsShownUntilItIsTouched)
 TEST_F(Logins, APasswordThatSudoDoesNotReadIsNotRun)
 {
     write("remote/sudo", R"(#!/bin/sh
-[ "$1" = -S ] || { echo 'sudo: a password is required'; exit 1; }
+[ "$1" = -S ] || { echo 'sudo: a password is required' >&2; exit 1; }
 printf 'Password: '
 dd bs=1 count=1 >/dev/null 2>&1
 shift

@@ -246,10 +246,11 @@ Async<QString> Hosts::address(const NodeId& node)
     if (m_addresses.contains(node)) {
         return ready<QString>(m_addresses.at(node));
     }
-    return then<QString>(
-        ssh::resolveHost(*known, this), [this, node](const Result<QString>& found) {
-            return found.map([&](const QString& name) { return m_addresses[node] = name; });
-        });
+    return then<QString>(ssh::resolveHost(*known, m_connections.prompts()),
+                         [this, node](const Result<QString>& found) {
+                             return found.map(
+                                 [&](const QString& name) { return m_addresses[node] = name; });
+                         });
 }
 
 int Hosts::httpsPort(const ClusterFileNode& node) const
