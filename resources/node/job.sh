@@ -17,6 +17,9 @@ if [ "$3" -gt 0 ]; then
   # shellcheck disable=SC2094
   q_environment=$(exec 7<>environment <environment 7>&- && head -c $(($3 + 1)))
 fi
+# The folder stays locked until the job ends, so that q_status can wait for that.
+exec 6<.
+flock -n 6 2>/dev/null
 [ -n "$q_environment" ] && ln -s "$2:$$" claim || exit
 flush() { sync "$q_job" "$q_job/.." "$q_job/../.." 2>/dev/null || sync; }
 flush
@@ -66,6 +69,7 @@ record() {
 }
 
 {
+  exec 6<&- # a daemon that the action starts must not inherit the lock
   q_result=1
   perform </dev/null 2>&1
   exec >/dev/null # the end of the output must not wait for a slow disk

@@ -301,6 +301,8 @@ q_status() {
     echo none
     return
   fi
+  q_wait_seconds=0.4 # polls share the connection, and wait meanwhile
+  flock -s -w "$q_wait_seconds" 6 2>/dev/null 6<"$q_job"
   # The process is checked first: if it is gone, then its result cannot appear afterwards.
   if q_is_alive "$q_job"; then q_state=alive; else q_state=gone; fi
   if [ "${q_claim%:*}" = "$q_boot" ]; then q_since=same-boot; else q_since=rebooted; fi
