@@ -8,6 +8,8 @@
 #include <QDir>
 #include <QRegularExpression>
 
+#include <mutex>
+
 namespace quorate::systems {
 namespace {
 
@@ -86,7 +88,24 @@ Result<QByteArray> readFunctions(const QString& folder)
                                              : QByteArray();
 }
 
-Result<DefinitionPtr> readDefinition(const QString& folder, std::vector<Error>* errors)
+namespace {
+
+using Procedures = std::vector<Result<procedure::Procedure>>;
+
+/// A shipped definition is compiled into the program and cannot change, so it is read once.
+struct ShippedCache {
+    std::mutex mutex;
+    std::map<QString, DefinitionPtr> definitions;       ///< by folder
+    std::map<const Definition*, Procedures> procedures; ///< of those; empty until they are needed
+};
+
+ShippedCache& shippedCache()
+{
+    static ShippedCache cache;
+    return cache;
+}
+
+Result<DefinitionPtr> parseFolder(const QString& folder, std::vector<Error>* errors)
 {
     const QString path = QDir(folder).filePath(kDefinitionFile);
     auto definition = readPlainFile(path, kYamlBytesMax).and_then([&](const QByteArray& text) {
@@ -102,11 +121,10 @@ Result<DefinitionPtr> readDefinition(const QString& folder, std::vector<Error>* 
     return std::make_shared<const Definition>(*std::move(definition));
 }
 
-std::vector<Result<procedure::Procedure>> readProcedures(const Definition& definition,
-                                                         std::vector<Error>* errors,
-                                                         std::map<ProcedureId, Error>* invalid)
+Procedures parseProcedures(const Definition& definition, std::vector<Error>* errors,
+                           std::map<ProcedureId, Error>* invalid)
 {
-    std::vector<Result<procedure::Procedure>> procedures;
+    Procedures procedures;
     std::set<ProcedureId> taken;
     const auto add = [&](const ProcedureId& id, Result<procedure::Procedure> read) {
         taken.insert(id);
@@ -132,6 +150,40 @@ std::vector<Result<procedure::Procedure>> readProcedures(const Definition& defin
         add(id, std::move(read));
     }
     return procedures;
+}
+
+} // namespace
+
+Result<DefinitionPtr> readDefinition(const QString& folder, std::vector<Error>* errors)
+{
+    if (errors != nullptr || !folder.startsWith(kShippedFolder)) {
+        return parseFolder(folder, errors);
+    }
+    ShippedCache& cache = shippedCache();
+    const std::scoped_lock lock(cache.mutex);
+    if (const auto known = cache.definitions.find(folder); known != cache.definitions.end()) {
+        return known->second;
+    }
+    return parseFolder(folder, nullptr).map([&](const DefinitionPtr& read) {
+        cache.procedures.try_emplace(read.get());
+        return cache.definitions[folder] = read;
+    });
+}
+
+Procedures readProcedures(const Definition& definition, std::vector<Error>* errors,
+                          std::map<ProcedureId, Error>* invalid)
+{
+    ShippedCache& cache = shippedCache();
+    std::unique_lock lock(cache.mutex);
+    const auto known = cache.procedures.find(&definition);
+    if (errors != nullptr || known == cache.procedures.end()) {
+        lock.unlock();
+        return parseProcedures(definition, errors, invalid);
+    }
+    if (known->second.empty()) {
+        known->second = parseProcedures(definition, nullptr, invalid);
+    }
+    return known->second;
 }
 
 Result<QString> createDefinition(const QString& home, const QString& id, const QString& from)
