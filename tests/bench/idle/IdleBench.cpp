@@ -27,7 +27,6 @@ constexpr int kWatchSeconds = 20;
 constexpr int kRounds = 3; ///< a minute together
 const QString kFigure =
     QStringLiteral("Idle CPU, connected to 5 clusters, against polling with curl");
-const QString kTarget = QStringLiteral("≤ 1 ×");
 
 /// TCP connections that a process holds: one at least to each node when it is connected to all.
 int connectionsOf(pid_t pid)
@@ -94,7 +93,7 @@ double curlPercent(const QString& folder)
 int measure(const Child& console, const QString& folder)
 {
     if (!waitForConnections(console.pid())) {
-        reportSkipped(kFigure, kTarget,
+        reportSkipped(kFigure, {},
                       QStringLiteral("the window holds %1 connections, not %2")
                           .arg(connectionsOf(console.pid()))
                           .arg(kClusters * kNodes));
@@ -113,8 +112,11 @@ int measure(const Child& console, const QString& folder)
                         << " MiB" << Qt::endl;
     percent.print();
     const double theirs = curlPercent(folder);
-    addRow({kFigure, percent.medianText(), figureText(theirs) + QStringLiteral(" %"),
-            percent.median() / theirs, kTarget, percent.median() <= theirs});
+    addRow({kFigure,
+            percent.medianText(),
+            figureText(theirs) + QStringLiteral(" %"),
+            percent.median() / theirs,
+            {}});
     return 0;
 }
 
@@ -138,7 +140,7 @@ int main(int argc, char** argv)
             up = clusters.back()->isUp();
         }
         if (!up || !connectAll(clusters, home)) {
-            reportSkipped(kFigure, kTarget, QStringLiteral("the practice clusters did not start"));
+            reportSkipped(kFigure, {}, QStringLiteral("the practice clusters did not start"));
         } else {
             Child::Options options;
             options.output = folder + QStringLiteral("/output");

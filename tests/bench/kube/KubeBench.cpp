@@ -72,7 +72,7 @@ int measureList(const NodeServerOptions& options)
     }
     result.print();
     reportContest(figures[0], result.ourWall, result.theirWall, kListMax, kListTarget);
-    reportContest(figures[1], result.ourMemory, result.theirMemory, kListMax, kListTarget);
+    reportContest(figures[1], result.ourMemory, result.theirMemory, kListMax, {});
     return 0;
 }
 

@@ -66,12 +66,16 @@ void Series::print() const
 void addRow(const Row& row)
 {
     const QString ratio = row.ratio ? figureText(*row.ratio) : QString();
-    const QString verdict = row.met ? QStringLiteral("met") : QStringLiteral("missed");
-    say(QStringLiteral("  %1: %2%3%4; target %5: %6")
+    QString verdict;
+    QString judged;
+    if (!row.target.isEmpty()) {
+        verdict = row.met ? QStringLiteral("met") : QStringLiteral("missed");
+        judged = QStringLiteral("; target %1: %2").arg(row.target, verdict);
+    }
+    say(QStringLiteral("  %1: %2%3%4%5")
             .arg(row.figure, row.ours,
                  row.peer.isEmpty() ? QString() : QStringLiteral(" against ") + row.peer,
-                 ratio.isEmpty() ? QString() : QStringLiteral(", ratio ") + ratio, row.target,
-                 verdict));
+                 ratio.isEmpty() ? QString() : QStringLiteral(", ratio ") + ratio, judged));
     addLine({row.figure, row.ours, row.peer, ratio, row.target, verdict});
 }
 

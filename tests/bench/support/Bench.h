@@ -34,7 +34,7 @@ struct Row {
     QString ours;
     QString peer{};
     std::optional<double> ratio{};
-    QString target;
+    QString target; ///< empty: the figure is only reported
     bool met = false;
 };
 /// Prints it, and adds it to the file that QUORATE_BENCH_ROWS names (tab-separated, one line).
