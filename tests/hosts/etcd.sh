@@ -3,6 +3,7 @@
 # The etcd definition on real hosts: its procedures, and the ways in which an installation can go wrong.
 source "$(dirname "$0")/lib.sh"
 source "$(dirname "$0")/etcd-layout.sh"
+source "$(dirname "$0")/requests.sh"
 
 start_etcd() { # [hosts]
   start_lab "${1:-3}" etcd
@@ -332,6 +333,43 @@ case_upgrade() {
   expect_etcd_version 3.5
   expect_snapshot
   expect_unharmed
+}
+
+upgrade_asks_little() {
+  lab load
+  forget_requests
+  with_stabilisation ctl upgrade --package "$deb" --sha256 "$(sha256 "$deb")" --yes
+  expect_etcd_version 3.5
+  expect_unharmed
+  local polls discoveries repeats
+  polls=$(etcd_polls)
+  discoveries=$(etcd_discoveries)
+  # On a busy machine, early checks take too long to count. Each repeat has a discovery of its own.
+  repeats=$(($(requests_with etcd_check_peers) - 6))
+  note "$polls polls and $discoveries discoveries, with $repeats repeated checks"
+  ((polls > 0 && polls <= upgrade_polls_max)) || fail "$polls polls, of which $upgrade_polls_max are allowed"
+  ((repeats >= 0 && repeats <= 2)) || fail "the hosts were checked $((repeats + 6)) times"
+  expect_equal "discoveries" "$((discoveries - repeats))" "$upgrade_discoveries_max"
+}
+
+configuration_edited_in_mid_run() {
+  local first
+  trace restart systemctl 'restart*etcd'
+  hold restart
+  ctl_start upgrade --procedure etcd-restart --param stabilisation="$stabilisation" --yes
+  await_event restart
+  first=$(events restart)
+  on_each "$(grep -vx "$first" <<<"$hosts")" 'echo ETCD_FORCE_NEW_CLUSTER=true >>/etc/default/etcd'
+  release restart
+  exits 1 ctl_wait
+  expect_stop preflight-failed force-new-cluster
+  expect_equal "restarts" "$(events restart)" "$first"
+}
+
+case_one_command() {
+  start_etcd
+  part upgrade_asks_little
+  part configuration_edited_in_mid_run
 }
 
 # The package also brings another version of a configuration file that the operator has edited.
