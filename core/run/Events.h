@@ -21,7 +21,7 @@ enum class EngineVersion {
     /// Verifies the target version, the service and each host's kind, lets a handover settle, never
     /// repeats an `on-one` block, and leaves an unhealthy node alone when it is cancelled.
     Verifies = 4,
-    /// Checks the next host during a stabilisation, and acts on the poll of the quorum check.
+    /// Checks the next host during a stabilisation, and judges the target by the last step's poll.
     ChecksEarly = 5,
     Current = ChecksEarly
 };

@@ -129,11 +129,11 @@ struct EarlyCheck {
     procedure::InspectionRequest request{};
     int serial = 0;
     TimePoint askedAt{};
-    QString bootId{}; ///< of the host that is checked
-    std::optional<TimePoint> answeredAt{};
+    QString bootId{};                              ///< of the host that is checked
     std::optional<procedure::Inspection> passed{}; ///< the answer, if nothing in it blocks
-    bool hasLapsed = false;                        ///< a node has been unhealthy since `askedAt`
-    bool isAwaited = false;                        ///< the host's turn has come before the answer
+    bool isAnswered = false;
+    bool hasLapsed = false; ///< a node has been unhealthy since `askedAt`
+    bool isAwaited = false; ///< the host's turn has come before the answer
     bool operator==(const EarlyCheck&) const = default;
 };
 

@@ -355,8 +355,9 @@ upgrade_asks_little() {
 configuration_edited_in_mid_run() {
   local first
   trace restart systemctl 'restart*etcd'
+  plan etcd-restart
   hold restart
-  ctl_start upgrade --procedure etcd-restart --param stabilisation="$stabilisation" --yes
+  ctl_start upgrade --plan plan.yaml --yes
   await_event restart
   first=$(events restart)
   on_each "$(grep -vx "$first" <<<"$hosts")" 'echo ETCD_FORCE_NEW_CLUSTER=true >>/etc/default/etcd'

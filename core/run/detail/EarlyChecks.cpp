@@ -7,6 +7,7 @@
 #include "core/run/detail/Timing.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace quorate::run::detail {
 namespace {
@@ -58,7 +59,7 @@ void checkNextHostEarly(Flow& flow)
     std::optional<EarlyCheck>& early = state.watch.early;
     const std::optional<TimePoint> dueAt = earlyCheckAt(plan, state);
     const bool hasBegun = early && early->serial == state.serial && !early->hasLapsed;
-    if (!dueAt || flow.now() < *dueAt || hasBegun || (early && !early->answeredAt)
+    if (!dueAt || flow.now() < *dueAt || hasBegun || (early && !early->isAnswered)
         || state.pauseWished || !areAllHealthy(flow)) {
         return;
     }
@@ -106,11 +107,11 @@ bool takeEarlyAnswer(Flow& flow, const event::Inspected& inspected)
 {
     RunState& state = flow.state();
     std::optional<EarlyCheck>& early = state.watch.early;
-    if (!early || early->serial != inspected.serial || early->answeredAt || state.live.overlay
+    if (!early || early->serial != inspected.serial || early->isAnswered || state.live.overlay
         || isEnded(state.phase)) {
         return false;
     }
-    early->answeredAt = flow.now();
+    early->isAnswered = true;
     if (inspected.answer
         && std::ranges::none_of(inspected.answer->checks, &procedure::CheckResult::blocks)) {
         early->passed = *inspected.answer;
@@ -119,15 +120,15 @@ bool takeEarlyAnswer(Flow& flow, const event::Inspected& inspected)
     return true;
 }
 
-bool earlyCheckCounts(Flow& flow, const NodeId& node)
+std::optional<procedure::Inspection> takeEarlyResult(Flow& flow, const NodeId& node)
 {
-    const std::optional<EarlyCheck>& early = flow.state().watch.early;
-    if (!early || !early->passed || effectsOf(flow.step()).reboots
+    const auto early = std::exchange(flow.state().watch.early, std::nullopt);
+    if (!early || effectsOf(flow.step()).reboots
         || early->request != requestFrom(flow.plan(), node, flow.state().current)) {
-        return false;
+        return std::nullopt;
     }
     const bool isFresh = !early->hasLapsed && flow.now() - early->askedAt <= kEarlyCheckAgeMax;
-    return isFresh || !flow.guards().earlyFresh;
+    return isFresh || !flow.guards().earlyFresh ? early->passed : std::nullopt;
 }
 
 } // namespace quorate::run::detail

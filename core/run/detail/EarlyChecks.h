@@ -13,7 +13,8 @@ void checkNextHostEarly(Flow& flow);
 void noteLapse(Flow& flow);
 /// False if the event answers something else.
 [[nodiscard]] bool takeEarlyAnswer(Flow& flow, const event::Inspected& inspected);
-/// Whether the result stands in for an inspection of the node before the current step.
-[[nodiscard]] bool earlyCheckCounts(Flow& flow, const NodeId& node);
+/// Ends the early check. Returns its result if that stands in for an inspection of the node before
+/// the current step.
+[[nodiscard]] std::optional<procedure::Inspection> takeEarlyResult(Flow& flow, const NodeId& node);
 
 } // namespace quorate::run::detail

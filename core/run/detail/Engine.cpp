@@ -315,7 +315,7 @@ bool Engine::handle(const event::Probed& probed)
 bool Engine::handle(const event::Inspected& inspected)
 {
     if (takeEarlyAnswer(m_flow, inspected)) {
-        Inspector(m_flow).judgeEarly();
+        Inspector(m_flow).noteEarlyAnswer();
         return true;
     }
     if (!isWaitedFor(inspected.serial, Stage::Preflight)

@@ -116,50 +116,33 @@ bool Inspector::inspectsBefore()
         m_state.nodeOut || !m_state.nodesDown.empty() || m_state.phase == RunPhase::Cancelling;
     for (const NodeId& node : nodesAtStake()) {
         const int clearedAt = m_watch.hosts.contains(node) ? m_watch.hosts.at(node).clearedAt : -1;
-        const bool isDue = reboots ? clearedAt != m_state.current : clearedAt < 0 && !isMidway;
-        if (isDue && waitsForChecks(node)) {
+        if (reboots ? clearedAt != m_state.current : clearedAt < 0 && !isMidway) {
+            inspectBefore(node);
             return true;
         }
     }
     return false;
 }
 
-/// False only if an early check has passed, and the step's poll is newer than its answer.
-bool Inspector::waitsForChecks(const NodeId& node)
+void Inspector::inspectBefore(const NodeId& node)
 {
     m_watch.asked = node;
     std::optional<EarlyCheck>& early = m_watch.early;
-    if (early && early->request.node == node && !early->answeredAt) {
+    if (early && early->request.node == node && !early->isAnswered) {
         // Two inspections of one host must not run at once, because checks may start programs.
         early->isAwaited = true;
         m_flow.enterStage(Stage::Preflight);
-        return true;
-    }
-    if (!earlyCheckCounts(m_flow, node)) {
+    } else if (const auto passed = takeEarlyResult(m_flow, node)) {
+        judgeBefore(*passed);
+    } else {
         begin(Stage::Preflight, node);
-        return true;
     }
-    const EarlyCheck used = *std::exchange(early, std::nullopt);
-    keep(used.passed->checks, Moment::Before);
-    clear(*used.passed);
-    if (used.answeredAt <= m_state.stageSince) {
-        return false;
-    }
-    m_flow.lookIn(Stage::Look);
-    return true;
 }
 
-void Inspector::judgeEarly()
+void Inspector::noteEarlyAnswer()
 {
-    if (!m_watch.early->isAwaited || m_state.stage != Stage::Preflight) {
-        return;
-    }
-    const bool counts = earlyCheckCounts(m_flow, m_watch.asked);
-    const EarlyCheck awaited = *std::exchange(m_watch.early, std::nullopt);
-    if (counts) {
-        judgeBefore(*awaited.passed);
-    } else {
-        begin(Stage::Preflight, m_watch.asked);
+    if (m_watch.early && m_watch.early->isAwaited && m_state.stage == Stage::Preflight) {
+        inspectBefore(m_watch.asked);
     }
 }
 
@@ -283,18 +266,12 @@ void Inspector::judgeBefore(const procedure::Inspection& found)
     if (m_flow.guards().preflight && !passes(found.checks, excused, Moment::Before)) {
         return;
     }
-    clear(found);
-    m_flow.lookIn(Stage::Look); // the quorum check needs answers that are newer than the inspection
-}
-
-void Inspector::clear(const procedure::Inspection& found)
-{
     HostWatch& host = m_watch.hosts[m_watch.asked];
     host.clearedAt = m_state.current;
     if (host.disturbedAt < 0) {
         host.inventory = found.inventory;
     }
-    m_flow.touch();
+    m_flow.lookIn(Stage::Look); // the quorum check needs answers that are newer than the inspection
 }
 
 void Inspector::judgeRepairs(const Results& found)

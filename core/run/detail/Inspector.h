@@ -18,7 +18,7 @@ public:
     [[nodiscard]] bool inspectsAfter();
     void noteSent(); ///< the current step has begun
     void judge(const Result<procedure::Inspection>& answer);
-    void judgeEarly(); ///< the answer to the early check has just arrived
+    void noteEarlyAnswer(); ///< the current step may be waiting for it
 
 private:
     using Results = std::vector<procedure::CheckResult>;
@@ -28,11 +28,10 @@ private:
     [[nodiscard]] bool hasWorkLeft(const NodeId& node) const;
     [[nodiscard]] bool awaitsCleanup(const NodeId& node) const;
     [[nodiscard]] QStringList unprovedRepairs() const;
-    [[nodiscard]] bool waitsForChecks(const NodeId& node);
+    void inspectBefore(const NodeId& node);
     void begin(Stage stage, const NodeId& node);
     void ask(Millis after);
     void judgeBefore(const procedure::Inspection& found);
-    void clear(const procedure::Inspection& found);
     void judgeRepairs(const Results& found);
     void judgeAfter(const procedure::Inspection& found);
     /// Otherwise the host is asked again, or the run has paused.

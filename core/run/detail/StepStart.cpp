@@ -28,7 +28,7 @@ using procedure::StepKind;
 
 namespace {
 
-/// How old a poll may be for the next step to use it too.
+/// How old a poll may be for the next step to use it too. Actions always poll afresh.
 constexpr Millis kSharedPollAgeMax = Seconds(2);
 
 /// A costly poll is not repeated without need.
@@ -36,20 +36,6 @@ bool reusesPolls(Flow& flow)
 {
     return flow.state().engine >= EngineVersion::Verifies
            && traitsOf(flow.plan().cluster).hasCostlyPolls;
-}
-
-/// Whether the quorum check of this step's node has just passed, on the poll that the step shares.
-bool followsGateAtOnce(Flow& flow)
-{
-    const RunState& state = flow.state();
-    int index = state.current - 1;
-    while (index >= 0 && progressAt(state, index).state == StepState::Skipped) {
-        --index;
-    }
-    return state.engine >= EngineVersion::ChecksEarly && index >= 0
-           && stepAt(flow.plan(), index).kind == StepKind::Gate
-           && stepAt(flow.plan(), index).node == flow.step().node
-           && flow.now() - state.stageSince < kSharedPollAgeMax;
 }
 
 /// The verdict, unless the simulator has injected a defect.
@@ -502,9 +488,9 @@ void StepStart::prepareAct()
     const auto isOlder = [this](const NodeRecord& node) {
         return !node.address.isEmpty() && node.attemptedAt < m_state.limitFrom;
     };
-    if (m_state.stageSince < m_state.limitFrom && reusesPolls(m_flow) && !followsGateAtOnce(m_flow)
+    if (m_state.stageSince < m_state.limitFrom && reusesPolls(m_flow)
         && std::ranges::any_of(m_state.live.snapshot->nodes, isOlder)) {
-        m_flow.lookIn(Stage::Look); // any other action gets a poll of its own
+        m_flow.lookIn(Stage::Look); // an action always gets a poll of its own
         return;
     }
     send();

@@ -297,12 +297,12 @@ protected:
         hosts.write("b/configuration", "port=2\n");
         acceptDefinitions();
         call("connect --system demo a b --environment test");
+        call("plan --procedure demo-restart --param stabilisation=1s -o ~/plan.yaml");
         hosts.write("a/events", "");
         hosts.write("b/events", "");
     }
 
-    static constexpr const char* kRestart =
-        "upgrade --procedure demo-restart --param stabilisation=1s --yes";
+    static constexpr const char* kRestart = "upgrade --plan ~/plan.yaml --yes";
 };
 
 TEST_F(CtlRestart, aHostIsDiscoveredForTheCommandBeforeItsChecksAndAfterItsRestart)
@@ -310,7 +310,7 @@ TEST_F(CtlRestart, aHostIsDiscoveredForTheCommandBeforeItsChecksAndAfterItsResta
     call(kRestart);
     for (const QByteArray host : {"a", "b"}) {
         const QByteArrayList events = hosts.read(host + "/events").split('\n');
-        EXPECT_EQ(events.first(4).join(' '), "discovery check discovery check");
+        EXPECT_EQ(events.mid(0, 4).join(' '), "discovery check discovery check");
         // On a slow machine, the early checks of the second host are too old, and are repeated.
         const qsizetype repeats = events.count("check") - 2;
         EXPECT_EQ(events.mid(4 + 2 * repeats).join(' '), "restart discovery ");

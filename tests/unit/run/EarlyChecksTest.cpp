@@ -98,12 +98,11 @@ protected:
         ASSERT_EQ(bench.current().kind, procedure::StepKind::Gate);
     }
 
-    /// Feeds one poll to the quorum check and the steps after it, without letting time pass.
+    /// Polls for the quorum check and the steps after it, without letting time pass.
     void passGate()
     {
-        const SnapshotPtr polled = bench.snapshot();
         while (bench.state.stage == Stage::Look && !bench.state.attention) {
-            bench.feed(event::Observed{polled});
+            bench.feed(event::Observed{bench.snapshot()});
         }
     }
 

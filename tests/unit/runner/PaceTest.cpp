@@ -43,37 +43,8 @@ protected:
     test::RunBench m_bench{test::primaryPlan(3)};
 };
 
-TEST_F(Pace, AnActionUsesThePollOfTheQuorumCheckJustBeforeIt)
+TEST_F(Pace, ChecksShareAPollButAnActionGetsItsOwn)
 {
-    reach("Gate");
-    const std::size_t sent = m_bench.acts.size();
-    const SnapshotPtr asked = m_bench.snapshot();
-    for (int times = 0; times < 3; ++times) {
-        m_bench.wait(Millis(100));
-        m_bench.feed(run::event::Observed{asked});
-    }
-    EXPECT_EQ(m_bench.current().title.english(), QStringLiteral("Install"));
-    EXPECT_EQ(m_bench.acts.size(), sent + 1);
-}
-
-TEST_F(Pace, AnActionThatIsLateForThatPollGetsItsOwn)
-{
-    reach("Gate");
-    const std::size_t sent = m_bench.acts.size();
-    const SnapshotPtr asked = m_bench.snapshot();
-    for (int times = 0; times < 4; ++times) {
-        m_bench.wait(Millis(700));
-        m_bench.feed(run::event::Observed{asked});
-    }
-    EXPECT_EQ(m_bench.current().title.english(), QStringLiteral("Install"));
-    EXPECT_EQ(m_bench.acts.size(), sent);
-    m_bench.look();
-    EXPECT_EQ(m_bench.acts.size(), sent + 1);
-}
-
-TEST_F(Pace, ChecksShareAPollButAnyOtherActionGetsItsOwn)
-{
-    m_bench.plan.steps.at(2).kind = procedure::StepKind::Checks;
     reach("Gate");
     const std::size_t sent = m_bench.acts.size();
     const SnapshotPtr asked = m_bench.snapshot();
