@@ -12018,6 +12018,26 @@
         <translation>erfordert das Feld „https“ und darf keinen Standardwert haben</translation>
     </message>
     <message>
+        <source>cannot be combined with &quot;run&quot; or &quot;request&quot;</source>
+        <translation>kann nicht mit „run“ oder „request“ kombiniert werden</translation>
+    </message>
+    <message>
+        <source>requires a POSIX shell on the host</source>
+        <translation>erfordert eine POSIX-Shell auf dem Host</translation>
+    </message>
+    <message>
+        <source>must name another answer that has &quot;run&quot;</source>
+        <translation>muss eine andere Antwort nennen, die „run“ hat</translation>
+    </message>
+    <message>
+        <source>the script of &quot;%1&quot; never calls next_answer</source>
+        <translation>das Skript von „%1“ ruft next_answer nie auf</translation>
+    </message>
+    <message>
+        <source>&quot;next_answer %1&quot; needs an exit status, and an answer with &quot;from: %2&quot; that has not begun</source>
+        <translation>„next_answer %1“ braucht einen Exit-Status und eine noch nicht begonnene Antwort mit „from: %2“</translation>
+    </message>
+    <message>
         <source>requires SSH, but ssh.on-demand is true</source>
         <translation>erfordert SSH, aber ssh.on-demand ist true</translation>
     </message>

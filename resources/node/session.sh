@@ -54,6 +54,8 @@ q_print_in_turn() { # MARKER NAME; the predecessor is descriptor 5
 
 q_answer() { # MARKER NAME SCRIPT; q_errors must follow it in the pipeline
   exec 5<&0 2>&1
+  # shellcheck disable=SC2034 # for next_answer
+  q_marker=$1
   {
     (eval "$3") </dev/null 3>&- 5<&-
     printf '\n%s=%s' "$1" "$?"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/domain/PlatformFacts.h"
 #include "core/system/Findings.h"
+#include "core/system/SharedAnswer.h"
 #include "core/system/read/Sections.h"
 
 namespace quorate::systems::detail {
@@ -16,16 +17,37 @@ void readObserve(const Reading& file, yaml::MapReader& in)
     file.out.observe = in.choice(word("observe"), platforms);
 }
 
+/// Checks `from`, when all answers are known.
+void checkSource(const Reading& file, yaml::MapReader& in,
+                 const std::map<QString, Instruction>& answers)
+{
+    const QString name = in.text(word("from"));
+    const auto source = answers.find(name);
+    if (in.has(word("run")) || in.has(word("request")) || in.has(word("requests"))) {
+        in.reject(word("from"), Text::tr("cannot be combined with \"run\" or \"request\""));
+    } else if (file.out.shell != Shell::Posix) {
+        in.reject(word("from"), Text::tr("requires a POSIX shell on the host"));
+    } else if (source == answers.end() || source->second.isRequest || sourceOf(source->second)) {
+        in.reject(word("from"), Text::tr("must name another answer that has \"run\""));
+    } else if (!source->second.text.contains(word("next_answer"))) {
+        in.reject(word("from"), Text::tr("the script of \"%1\" never calls next_answer").arg(name));
+    }
+}
+
 /// Reads `answers`, and returns `jq` with what they need in front. That adds no line.
 QString readProgram(const Reading& file, yaml::MapReader& in,
                     std::map<QString, Instruction>& answers)
 {
     QString front;
+    std::vector<yaml::MapReader> shared;
     for (const yaml::Entry& entry : named(file, in, "answers", "[a-zA-Z][a-zA-Z0-9_]{0,63}")) {
         yaml::MapReader one(file.report, entry.value, in.path(word("answers.") + entry.key),
-                            file.known({"run", "request", "requests"}, {"as"}));
+                            file.known({"run", "request", "requests"}, {"as", "from"}));
         answers[entry.key] = instruction(file, one);
-        if (answers[entry.key].isEmpty()) {
+        if (file.isFormat2() && one.has(word("from"))) {
+            answers[entry.key] = {kPrintedBy + one.text(word("from"))};
+            shared.push_back(one);
+        } else if (answers[entry.key].isEmpty()) {
             one.reject(word("run"), Text::tr("missing; specify \"run\" or \"request\""));
         } else if (file.out.isSshOnDemand && one.has(word("run"))) {
             one.reject(word("run"), Text::tr("requires SSH, but ssh.on-demand is true"));
@@ -36,6 +58,9 @@ QString readProgram(const Reading& file, yaml::MapReader& in,
                     R"jq(.["%1"].pairs=([(.["%1"].text//"")|split("\n")[]|rtrimstr("\r")|capture("^(?<key>[^\\t:=]+)(?:[\\t=]|:\\s*)(?<value>.*)")|{(.key):(.value//"")}]|add//{})|)jq")
                     .arg(entry.key);
         }
+    }
+    for (yaml::MapReader& one : shared) {
+        checkSource(file, one, answers);
     }
     if (answers.empty() || answers.size() > kAnswersMax) {
         in.reject(word("answers"), Text::tr("must have 1 to %1 entries").arg(kAnswersMax));

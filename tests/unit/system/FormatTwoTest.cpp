@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/PlainFile.h"
+#include "core/platform/feature/Trials.h"
 #include "core/system/Library.h"
 #include "tests/unit/system/LocalHosts.h"
 
@@ -53,6 +54,87 @@ TEST_F(FormatTwo, TheShippedLibraryIsReadWhole)
         systems::Library().add(readPlainFile(file.filePath(), file.size()).value(), report);
         EXPECT_EQ(report.error.value_or(Error{}).message.english(), QString())
             << qPrintable(file.fileName());
+    }
+}
+
+class SharedAnswers : public LocalHosts {
+protected:
+    static QByteArray polling(const QByteArray& answers, const QByteArray& more = {})
+    {
+        return definitionText(more, "{ready: true, version: \"1\"}", answers)
+            .replace("format: 1", "format: 2");
+    }
+
+    /// "STATUS|TEXT|ERROR" of the answer a, which has the script, and of b and c.
+    QStringList printedBy(const QByteArray& script)
+    {
+        const auto platform = open(
+            polling("c: {from: a}, b: {from: a}, z: {run: echo own}, a: {run: '" + script + "'}"));
+        const Trial trial = test::waitFor(platform->offered<Trials>().value()->trial(a)).value();
+        EXPECT_EQ(trial.answers.keys(), QStringList({u"a"_qs, u"b"_qs, u"c"_qs, u"z"_qs}));
+        EXPECT_EQ(trial.answers[u"z"][u"text"].toString(), u"own\n"_qs);
+        QStringList all;
+        for (const QString& name : {u"a"_qs, u"b"_qs, u"c"_qs}) {
+            const QJsonValue answer = trial.answers[name];
+            const int status = answer[u"status"].toInt(-1);
+            EXPECT_EQ(answer[u"ok"].toBool(), status == 0);
+            all.append(u"%1|%2|%3"_qs.arg(QString::number(status), answer[u"text"].toString(),
+                                          answer[u"error"].toString()));
+        }
+        return all;
+    }
+};
+
+TEST_F(SharedAnswers, EachHasItsOwnStatusTextAndError)
+{
+    EXPECT_EQ(printedBy("echo 1; echo x >&2; next_answer 3 c; printf 2; next_answer 0 b; "
+                        "echo y >&2; exit 4"),
+              QStringList({u"3|1\n|x"_qs, u"4||y"_qs, u"0|2|"_qs}));
+}
+
+TEST_F(SharedAnswers, OneThatIsNotReachedEndsAsTheScriptDid)
+{
+    EXPECT_EQ(printedBy("echo x >&2; next_answer 0 b; printf 2; die y"),
+              QStringList({u"0||x"_qs, u"1|2|y"_qs, u"1||y"_qs}));
+}
+
+TEST_F(SharedAnswers, ALongErrorStaysWithItsAnswer)
+{
+    const QStringList all = printedBy("echo x >&2; next_answer 1 b; seq 5000 >&2; next_answer 2 c");
+    EXPECT_EQ(all.first(), u"1||"_qs);
+    EXPECT_TRUE(all.at(1).endsWith(u"\n5000"));
+    EXPECT_EQ(all.last(), u"0||"_qs);
+}
+
+TEST_F(SharedAnswers, AllFailIfTheOutputCannotBeDivided)
+{
+    for (const auto& [script, reason] : std::vector<std::pair<QByteArray, QString>>{
+             {"next_answer 0 z", u"\"next_answer 0 z\" needs"_qs},
+             {"next_answer 0 b; next_answer 0 b", u"\"next_answer 0 b\" needs"_qs},
+             {"next_answer fine b", u"\"next_answer fine b\" needs"_qs},
+             {"next_answer 0 b; seq 300000", u"The output exceeds 1 MiB"_qs}}) {
+        for (const QString& answer : printedBy(script)) {
+            EXPECT_TRUE(answer.startsWith(u"-1||"_qs + reason)) << qPrintable(answer);
+        }
+    }
+}
+
+TEST_F(SharedAnswers, MustNameAScriptThatPrintsThem)
+{
+    const QByteArray good = "a: {run: next_answer 0 b}, b: {from: a}";
+    for (const auto& [yaml, reason] : std::vector<std::pair<QByteArray, const char*>>{
+             {polling("b: {from: a}"), "must name another answer"},
+             {polling("b: {from: b}"), "must name another answer"},
+             {polling(good + ", c: {from: b}"), "must name another answer"},
+             {polling("a: {request: {url: 'http://h/'}}, b: {from: a}"),
+              "must name another answer"},
+             {polling("a: {run: id}, b: {from: a}"), "never calls next_answer"},
+             {polling(good + ", c: {from: a, run: id}"), "cannot be combined"},
+             {polling(good, "ssh: {shell: bare}"), "requires a POSIX shell"},
+             {polling(good).replace("format: 2", "format: 1"), "from"}}) {
+        const auto read = systems::parseDefinition(yaml, {});
+        ASSERT_FALSE(read.has_value()) << yaml.constData();
+        EXPECT_THAT(read.error().message.english().toStdString(), testing::HasSubstr(reason));
     }
 }
 

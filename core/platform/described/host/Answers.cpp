@@ -160,6 +160,49 @@ PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
     return poll;
 }
 
+void splitAnswer(std::map<QString, Answer>& answers, const QString& name, const QStringList& others,
+                 const QByteArray& marker)
+{
+    const Answer whole = answers[name];
+    const QByteArray separator = '\n' + marker + '+';
+    const QStringList errors = whole.error.english().split(QString::fromLatin1(separator));
+    // Only the end of the standard error is kept, so its parts are counted from there.
+    qsizetype part = errors.size() - 1 - whole.text.count(separator);
+    QStringList unreached = others;
+    QString present = name;
+    QByteArray rest = whole.text;
+    for (qsizetype at = rest.indexOf(separator); at >= 0; at = rest.indexOf(separator)) {
+        const qsizetype start = at + separator.size();
+        const QString line = QString::fromUtf8(rest.mid(start, rest.indexOf('\n', start) - start));
+        bool isNumber = false;
+        const int status = line.section(u' ', 0, 0).toInt(&isNumber);
+        answers[present] = {.ok = status == 0,
+                            .status = status,
+                            .text = rest.left(at),
+                            .error = withoutFinalNewlines(errors.value(part++).toUtf8())};
+        present = line.section(u' ', 1);
+        if (!isNumber || !unreached.removeOne(present)) {
+            for (const QString& each : others + QStringList{name}) {
+                answers[each] = {.error =
+                                     Text::tr("\"next_answer %1\" needs an exit status, and an "
+                                              "answer with \"from: %2\" that has not begun")
+                                         .arg(line, name)};
+            }
+            return;
+        }
+        rest = rest.mid(start + line.toUtf8().size() + 1);
+    }
+    // Without a status, the output was too long, and the error starts with that reason.
+    Answer last{.ok = whole.ok,
+                .status = whole.status,
+                .error = whole.status ? errors.last() : errors.first()};
+    for (const QString& each : unreached) {
+        answers[each] = last;
+    }
+    last.text = rest;
+    answers[present] = last;
+}
+
 QByteArray stagedRecord(const StagedPackage& package, const QString& system)
 {
     return package.sha256.toHex() + ' ' + QByteArray::number(package.sizeBytes) + ' '

@@ -41,6 +41,10 @@ struct PollOutput {
                                      const QString& script);
 /// Splits the output of q_answer and q_facts (resources/node/session.sh).
 [[nodiscard]] PollOutput parsePoll(const QByteArray& output, const QByteArray& marker);
+/// Divides the answer `name` where its script has called next_answer. Those of `others` that it has
+/// not reached end as the script did, without a text.
+void splitAnswer(std::map<QString, Answer>& answers, const QString& name, const QStringList& others,
+                 const QByteArray& marker);
 
 /// The line by which a node lists a staged package, and one for the system that has checked it.
 [[nodiscard]] QByteArray stagedRecord(const StagedPackage& package, const QString& system);

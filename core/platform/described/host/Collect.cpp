@@ -5,6 +5,7 @@
 #include "core/platform/described/host/Secrets.h"
 #include "core/platform/described/host/Substitution.h"
 #include "core/system/Library.h"
+#include "core/system/SharedAnswer.h"
 
 namespace quorate::platform::described {
 namespace {
@@ -31,14 +32,19 @@ Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& qu
 {
     const QByteArray marker = ssh::newMarker();
     QStringList commands{QStringLiteral("q_facts")}; // without the marker, which differs each time
-    QByteArray script =
-        "q_facts " + marker + ' ' + shellQuote(hosts.definition()->id) + "; exec 3>&1; :";
+    QByteArray stages;
+    std::map<QString, QStringList> shared; // by the answer whose script prints them
     for (const auto& [name, answer] : questions) {
-        if (!answer.isRequest) {
+        if (const auto source = systems::sourceOf(answer)) {
+            shared[*source].append(name);
+        } else if (!answer.isRequest) {
             commands.append(systems::unlinked(answer.text).first.trimmed());
-            script += answerStage(marker, name.toLatin1(), answer.text);
+            stages += answerStage(marker, name.toLatin1(), answer.text);
         }
     }
+    // The first stage has no predecessor to wait for, because a request's input is empty.
+    QByteArray script = "q_facts " + marker + ' ' + shellQuote(hosts.definition()->id)
+                        + "; exec 3>&1\n" + stages.mid(stages.indexOf('|') + 1);
     if (!pulse.isEmpty()) {
         const QByteArray heading = R"(printf '\n%s:%s\n' )" + marker;
         script =
@@ -46,8 +52,11 @@ Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& qu
     }
     return andThen(hosts.runWith(node, QString::fromUtf8(script), variables, timeout, {},
                                  {commands.join(QLatin1String("; "))}),
-                   [&hosts, marker](const ssh::Output& output) -> Result<PollOutput> {
+                   [&hosts, marker, shared](const ssh::Output& output) -> Result<PollOutput> {
                        PollOutput poll = parsePoll(output.text, marker);
+                       for (const auto& [name, others] : shared) {
+                           splitAnswer(poll.answers, name, others, marker);
+                       }
                        for (auto& [name, answer] : poll.answers) {
                            answer.error = QString::fromUtf8(
                                hosts.secrets().redacted(answer.error.english().toUtf8()));
