@@ -4,12 +4,15 @@
 # shellcheck shell=sh disable=SC2154,SC2030,SC2031 # settings are variables, which some functions change for themselves
 
 # PATH OPTION… curl exits with 28 if etcd hangs.
-etcd_http() (
+etcd_http() (etcd_exec_http "$@")
+
+# The same in place of the calling shell, which saves a substitution a second process.
+etcd_exec_http() {
   url=${http_endpoint:-$endpoint}$1
   shift
   exec curl -q -gsS -m "${q_request_seconds:-2}" --noproxy '*' ${ca_file:+--cacert "$ca_file"} \
     ${cert_file:+--cert "$cert_file" --key "${key_file:-$cert_file}"} "$@" --url "$url"
-)
+}
 
 # etcdctl refuses a flag whose variable is also set.
 etcd_ctl() (
@@ -25,17 +28,14 @@ etcd_denied() { case $1 in *'etcdserver: '*user* | *'etcdserver: permission deni
 
 # PATH ARGUMENT… Prints the JSON of the gateway, or else of etcdctl.
 # Signing in is slow and needs the quorum, so it comes last.
-etcd_ask() (
-  reply=$(etcd_http "/v3/$1" -d '{}') || exit
-  case $reply in
-    *'"header"'* | *'for learner'*)
-      printf '%s\n' "$reply"
-      exit
-      ;;
-  esac
+etcd_ask() {
+  q_reply=$(etcd_exec_http "/v3/$1" -d '{}') || return
   shift
-  etcd_ctl_json "$@"
-)
+  case $q_reply in
+    *'"header"'* | *'for learner'*) printf '%s\n' "$q_reply" ;;
+    *) etcd_ctl_json "$@" ;;
+  esac
+}
 
 # etcdctl also prints JSON when it fails, so only the reply of an attempt that succeeds is passed on.
 etcd_ctl_json() (

@@ -53,7 +53,9 @@ run_as() (
   shift
   case $user:$(id -u) in 0:* | root:* | *:[!0]*) exec "$@" ;; esac
   have setpriv || die "setpriv is needed to run $1 as the user $user. Install util-linux."
-  HOME=$(getent passwd "$user" | cut -d : -f 6)
+  account=$(getent passwd "$user") || true
+  HOME=${account#*:*:*:*:*:}
+  HOME=${HOME%%:*}
   if group=$(id -g "$user" 2>/dev/null); then groups=--init-groups; else group=65534 groups=--clear-groups; fi
   exec setpriv --reuid "$user" --regid "$group" "$groups" --no-new-privs -- "$@"
 )

@@ -4,53 +4,69 @@
 
 service_property() {
   systemctl show -p "$1" --value -- "${2:-$unit}" && return
+  service_unanswered "$@"
+}
+
+# NAME [UNIT]. Sets $q_property instead, which saves the caller a subshell.
+service_lookup() {
+  q_property=$(systemctl show -p "$1" --value -- "${2:-$unit}") && return
+  service_unanswered "$@"
+}
+
+service_unanswered() {
   [ -z "${2:-$unit}" ] || ! has_systemd || note_unknown "systemd did not report $1 of ${2:-$unit}."
   return 1
 }
-service_is_active() { [ "$(service_property ActiveState "$@")" = active ]; }
-service_pid() { service_property MainPID "$@" | grep -x '[1-9][0-9]*'; }
+
+service_is_active() { service_lookup ActiveState "$@" && [ "$q_property" = active ]; }
+
+service_pid() {
+  service_lookup MainPID "$@" || return
+  case $q_property in '' | 0* | *[!0-9]*) return 1 ;; esac
+  echo "$q_property"
+}
 
 # Debian and SUSE leave a file. Red Hat's own tool is too slow for a poll, so this looks for a kernel or core library
 # that was installed after the boot.
 reboot_needed() {
   [ ! -e /run/reboot-required ] && [ ! -e /run/reboot-needed ] || return 0
-  [ "$(package_manager 2>/dev/null)" = dnf ] &&
+  have dnf && [ "$(package_manager 2>/dev/null)" = dnf ] &&
     timeout 1 rpm -q --qf '%{INSTALLTIME}\n' kernel kernel-core kernel-uek glibc systemd dbus \
       linux-firmware microcode_ctl |
     awk '$1 == "btime" { boot = $2 } /^[0-9]+$/ && $1 > boot { found = 1 } END { exit !found }' /proc/stat -
 }
 
 # PROPERTIES of a unit, with its ControlGroup and FreezerState. Succeeds if any of its processes is suspended.
-service_is_suspended() (
-  case $1 in *FreezerState=frozen*) exit 0 ;; *ControlGroup=/*) ;; *) exit 1 ;; esac
-  group=${1#*ControlGroup=}
-  group=${group%%[[:space:]]*}
-  [ -d "/sys/fs/cgroup$group" ] || group=/systemd$group
-  while read -r pid; do
-    read -r line <"/proc/$pid/stat" || continue
-    case ${line##*) } in T*) exit 0 ;; esac
-  done 2>/dev/null <"/sys/fs/cgroup$group/cgroup.procs"
-  exit 1
-)
+service_is_suspended() {
+  case $1 in *FreezerState=frozen*) return 0 ;; *ControlGroup=/*) ;; *) return 1 ;; esac
+  q_group=${1#*ControlGroup=}
+  q_group=${q_group%%[[:space:]]*}
+  [ -d "/sys/fs/cgroup$q_group" ] || q_group=/systemd$q_group
+  while read -r q_pid; do
+    read -r q_line <"/proc/$q_pid/stat" || continue
+    case ${q_line##*) } in T*) return 0 ;; esac
+  done 2>/dev/null <"/sys/fs/cgroup$q_group/cgroup.procs"
+  return 1
+}
 
 # Prints Full=PATH for a local file system that may hold data.
 # A database that fails to add a log file removes it again, so some space is left.
 # etcd allocates its log in files of 64 MB.
-full_file_system() (
-  free_kib_min=65536
+full_file_system() {
+  q_free_kib_min=65536
   df -Pkl -x tmpfs -x devtmpfs -x squashfs -x erofs -x iso9660 -x udf -x vfat 2>/dev/null |
     while read -r _ _ _ free used path; do
       case $used:$path in
         *:/boot* | *:/snap/* | *:/sys/*) ;;
         99%:* | 100%:*)
-          if [ "$free" -lt "$free_kib_min" ] && [ -w "$path" ]; then
+          if [ "$free" -lt "$q_free_kib_min" ] && [ -w "$path" ]; then
             printf 'Full=%s\n' "$path"
             break
           fi
           ;;
       esac
     done
-)
+}
 
 service_state() {
   if reboot_needed; then echo RebootNeeded=yes; fi
