@@ -172,7 +172,7 @@ bench_status() {
 # Prints a script that runs the commands of the etcd poll 31 times and prints each duration in milliseconds.
 poll_script() {
   cat "$source_dir"/resources/{standard,systems/etcd}/*.sh
-  echo unit=etcd
+  echo unit=etcd q_marker=marker
   /usr/bin/python3 - "$source_dir/resources/systems/etcd/system.yaml" <<'PYTHON'
 import shlex, sys, yaml
 system = yaml.safe_load(open(sys.argv[1]))
@@ -180,7 +180,8 @@ for setting in system["settings"]:
     print(f"{setting['id'].replace('-', '_')}={shlex.quote(setting.get('default', ''))}")
 print("for _ in {1..31}; do began=${EPOCHREALTIME/./}")
 for answer in system["poll"]["answers"].values():
-    print(f"({answer['run']}) >/dev/null &")
+    if "run" in answer:
+        print(f"({answer['run']}) >/dev/null 2>&1 &")
 print("service_state >/dev/null & wait; echo $(((${EPOCHREALTIME/./} - began) / 1000)); done")
 PYTHON
 }

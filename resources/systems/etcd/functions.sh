@@ -33,11 +33,41 @@ probe_reads() (
   exit 1
 )
 
-# Prints a JSON list with the status, the status again, and the members. etcd reads the revision and the index at
-# different moments, so they belong together only if nothing was applied between two samples.
+# Reads the metrics. Prints quota=BYTES, and the hexadecimal ID of each peer that is connected.
+metric_words() {
+  awk '$1 == "etcd_server_quota_backend_bytes" { words = words sprintf(" quota=%.0f", $2) }
+    /^etcd_network_active_peers/ && $2 > 0 { sub(/.*Remote="/, ""); sub(/".*/, ""); words = words " " $0 }
+    END { print words }'
+}
+
+# WORDS. Prints the quota, and MEMBER=1 for each peer.
+metric_pairs() {
+  for word in $1; do
+    case $word in quota=*) echo "$word" ;; *) printf '%u=1\n' "0x$word" ;; esac
+  done
+}
+
+metrics() { metric_pairs "$(etcd_http /metrics -f | metric_words)"; }
+
+# Prints "STATUS,STATUS,MEMBERS,<metrics>HEALTH<health><exit>CODE WORDS". One curl asks for all of it, because its start
+# costs more than the requests. It stops after the first that fails, so the later tags of requests are then missing.
+# The health comes last, because it waits for the quorum.
+member_replies() {
+  base=${http_endpoint:-$endpoint}
+  set -- --next -gsS -m "${q_request_seconds:-2}" --noproxy '*' ${ca_file:+--cacert "$ca_file"} \
+    ${cert_file:+--cert "$cert_file" --key "${key_file:-$cert_file}"}
+  {
+    read_health --fail-early -d '{}' -w , --url "$base/v3/maintenance/status" --url "$base/v3/maintenance/status" \
+      --url "$base/v3/cluster/member/list" "$@" -w '<metrics>' -o /dev/fd/4 --url "$base/metrics" \
+      "$@" -w '<health>' 4>&1 >&3
+    printf '<exit>%s ' "$?" >&3
+  } | metric_words
+} 3>&1
+
+# REPLIES. Prints a JSON list with the status, the status again, and the members. etcd reads the revision and the index
+# at different moments, so they belong together only if nothing was applied between two samples.
 status_and_members() {
-  url=${http_endpoint:-$endpoint}/v3/maintenance/status members=''
-  reply=$(etcd_http /v3/cluster/member/list --fail-early -d '{}' -w , --url "$url" --url "$url") || return
+  reply=$1 members=''
   case $reply in
     *'"raftIndex"'*'"raftIndex"'*) ;;
     *) reply=$(etcd_ctl_json endpoint status --endpoints "$endpoint"), || return ;;
@@ -46,13 +76,30 @@ status_and_members() {
   printf '[%s%s]\n' "$reply" "${members:-null}"
 }
 
-# Prints the quota, and MEMBER=1 for each peer that is connected.
-metrics() {
-  for word in $(etcd_http /metrics -f | awk '$1 == "etcd_server_quota_backend_bytes" { printf "quota=%.0f\n", $2 }
-    /^etcd_network_active_peers/ && $2 > 0 { sub(/.*Remote="/, ""); sub(/".*/, ""); print }'); do
-    case $word in quota=*) echo "$word" ;; *) printf '%u=1\n' "0x$word" ;; esac
-  done
+# Prints the answers health, metrics and status.
+ask_member() {
+  replies=$(member_replies)
+  ending=${replies##*<exit>}
+  code=${ending%% *}
+  case $replies in
+    *'<metrics>'*'<health>'*)
+      health=${replies##*<metrics>}
+      printf %s "${health%<health>*}"
+      next_answer "$code" metrics
+      ;;
+    *'<metrics>'*) # a member can be healthy without them
+      read_health
+      next_answer $? metrics
+      ;;
+    *) return "$code" ;;
+  esac
+  metric_pairs "${ending#* }"
+  next_answer 0 status
+  status_and_members "${replies%<metrics>*}"
 }
+
+# Without a service, the process ID and start time identify the instance.
+process_instance() { [ -n "$unit" ] || cut -d ' ' -f 1,22 "/proc/$(etcd_pid || echo 0)/stat" || echo stopped; }
 
 # Reads a log. bbolt's freepages walks the whole database when it is opened, and a damaged page can crash it
 # with any message.

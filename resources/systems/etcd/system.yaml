@@ -45,12 +45,11 @@ discover:
 
 poll:
   answers:
-    status: {run: status_and_members}
-    health: {run: read_health}
-    metrics: {run: metrics, as: pairs}
-    data: {run: data_state}
-    # Without a service, the process ID and start time identify the instance.
-    process: {run: '[ -n "$unit" ] || cut -d " " -f 1,22 "/proc/$(etcd_pid || echo 0)/stat" || echo stopped'}
+    health: {run: ask_member}
+    metrics: {from: health, as: pairs}
+    status: {from: health}
+    process: {run: 'process_instance; next_answer $? data; data_state'}
+    data: {from: process}
   jq: |
     [.status.json | .. | objects | select(.version)] as $samples
     | ($samples[-1] // {}) as $status
