@@ -9,29 +9,37 @@ patroni_api() {
 }
 
 # PID FILE-OR-FOLDER. Prints Patroni's configuration as KEY=VALUE lines, including passwords. Its variables win.
-patroni_configuration() (
+patroni_configuration() {
   [ -e "$2" ] || sed -zn 's/^PATRONI_CONFIGURATION=//p' "/proc/$1/environ" | tr -d '\0' | yaml_flatten
-  for file in "$2" "${2:-/dev/null}"/*.y*ml; do [ ! -f "$file" ] || yaml_flatten <"$file"; done
-  process_environment "$1" |
+  for part in "$2" "${2:-/dev/null}"/*.y*ml; do [ ! -f "$part" ] || yaml_flatten <"$part"; done
+  tr '\n\0' ' \n' <"/proc/$1/environ" |
     awk -F = 'sub(/^PATRONI_/, "") { name = tolower($1); sub(/_/, ".", name); print name substr($0, length(name) + 1) }'
-)
+}
 
-# KEY… Prints the first that has a value. These three need $pid and its $configuration.
-patroni_option() (
-  set -f
-  IFS='
+# TEXT FUNCTION. Calls it with each line that is not empty. A pipe would need a subshell, and bash 4 writes a
+# here-document to disk.
+each_line() {
+  line_flags=$- line_separators=$IFS IFS='
 '
-  for key; do
-    value=
-    for line in $configuration; do case $line in "$key="*) value=${line#*=} ;; esac done
-    [ -z "$value" ] || {
-      printf '%s\n' "$value"
-      exit
-    }
+  set -f
+  for line in $1; do "$2" "$line"; done
+  IFS=$line_separators
+  case $line_flags in *f*) ;; *) set +f ;; esac
+}
+
+# KEY… Sets $option to the first that has a value. These functions need $pid and its $configuration.
+patroni_lookup() {
+  for option_key; do
+    option=''
+    each_line "$configuration" patroni_note_option
+    [ -z "$option" ] || return 0
   done
-  exit 1
-)
-patroni_file() { process_path "$pid" "$(patroni_option "$@")" || true; }
+  return 1
+}
+patroni_note_option() { case $1 in "$option_key="*) option=${1#*=} ;; esac }
+
+patroni_option() { patroni_lookup "$@" && printf '%s\n' "$option"; }
+patroni_file() { ! patroni_lookup "$@" || process_path "$pid" "$option" || true; }
 patroni_listener() {
   patroni_option "$1" | sed -E 's/,.*:/:/; s/^(0\.0\.0\.0|\*)?(:[0-9]+)?$/127.0.0.1\2/; s/^\[?::\]?:/[::1]:/'
 }
@@ -207,27 +215,67 @@ patroni_facts() (
 
 # URL COMMAND… Calls one of the library's functions for etcd.
 patroni_etcd() (
-  endpoint=$1 ca_file=$etcd_ca_file cert_file=$etcd_cert_file key_file=$etcd_key_file unit='' installed_by=
+  patroni_use_etcd "$1"
   shift
   "$@"
 )
 
+# URL. Gives the library's variables their values for etcd, so it belongs in a subshell.
+patroni_use_etcd() {
+  endpoint=$1 ca_file=$etcd_ca_file cert_file=$etcd_cert_file key_file=$etcd_key_file unit='' installed_by=
+}
+
 # URLS. Prints etcd's member list from the first that has it. The status is 22 if etcd responds but refuses.
-patroni_voters() (
+# It ends the calling shell.
+patroni_voters() {
   set -f
-  status=1 deadline=$(($(date +%s) + 3))
+  status=1 patience_seconds=3
+  IFS=. read -r began _ </proc/uptime
   for url in $1; do
-    reply=$(patroni_etcd "$url" etcd_members) ||
-      case $? in 1) reply=$(patroni_etcd "$url" etcd_http /v2/members -f) ;; *) false ;; esac &&
+    patroni_use_etcd "$url"
+    reply=$(etcd_members) ||
+      case $? in 1) reply=$(etcd_http /v2/members -f) ;; *) false ;; esac &&
       {
         printf '%s\n' "$reply" | json_flatten
         exit
       }
     [ $? != 22 ] || status=22
-    [ "$(date +%s)" -lt "$deadline" ] || break
+    IFS=. read -r now _ </proc/uptime
+    [ $((now - began)) -lt "$patience_seconds" ] || break
   done
   exit "$status"
-)
+}
+
+# Prints the poll's answers etcd and voters. The other members are asked directly, because their hosts need not be
+# connected.
+patroni_poll_store() {
+  patroni_use_etcd "$etcd_endpoint"
+  code=0
+  case $kind in *database) ;; *) etcd_health || code=$? ;; esac
+  [ "$code" = 0 ] || etcd_pid >/dev/null || echo stopped
+  next_answer "$code" voters
+  [ "$dcs" = etcd ] && list=$(patroni_voters "$etcd_endpoint") || return
+  printf '%s\n' "$list"
+  own='' asked=' ' urls='' insecure=false
+  each_line "$list" patroni_note_voter
+  set -f
+  # shellcheck disable=SC2086 # URLs have no spaces
+  patroni_ask_each 'health=%{http_code} %{url_effective}' $urls
+}
+
+# LINE of the member list. Adds one URL of each other member to $urls.
+patroni_note_voter() {
+  member=${1#members.}
+  member=${member%%.*}
+  case $1 in
+    header.member_id=*) case $kind in *database) ;; *) own=${1#*=} ;; esac ;;
+    members.*.ID="$own") asked="$asked$member " ;;
+    *//127.* | *//0.* | *//localhost* | *'//[::]'* | *'//[::1]'*) ;;
+    members.*.clientURLs.*=http:* | members.*.clientURLs.*=https:*)
+      case $asked in *" $member "*) ;; *) asked="$asked$member " urls="$urls ${1#*=}/health" ;; esac
+      ;;
+  esac
+}
 
 # Takes over the variables of the Patroni with $pid.
 patroni_export() {
@@ -318,11 +366,14 @@ patroni_check() {
 patroni_read() {
   pid=$(service_pid) || pid=$$
   configuration=$(patroni_configuration "$pid" "$config_file")
-  data=$(patroni_option postgresql.data_dir) || true
+  patroni_lookup postgresql.data_dir || true
+  data=$option
   case $data in [!/]*) data=$(process_path "$pid" "$data") ;; esac
-  folder=$(patroni_option postgresql.config_dir) || folder=$data
-  bin=$(patroni_option postgresql.bin_dir) ||
-    bin=${bin_dir:-$(sed -n '1s|/[^/ ]* .*||p' "$data/postmaster.opts" 2>/dev/null)} || true
+  patroni_lookup postgresql.config_dir || option=$data
+  folder=$option
+  patroni_lookup postgresql.bin_dir ||
+    option=${bin_dir:-$(sed -n '1s|/[^/ ]* .*||p' "$data/postmaster.opts" 2>/dev/null)} || true
+  bin=$option
   [ -f "$data/PG_VERSION" ] && owner=$(stat -Lc %u "$data")
 }
 
@@ -359,6 +410,18 @@ postgres_run() (
   cd / && [ "$owner" != 0 ] && run_as "$owner" "$tool" "$@"
 )
 
+# LINE of Patroni's configuration
+postgres_export_login() {
+  case ${1#postgresql.authentication.} in
+    superuser.user=* | superuser.username=*) export PGUSER="${1#*=}" ;;
+    superuser.password=*) export PGPASSWORD="${1#*=}" ;;
+    superuser.sslmode=*) export PGSSLMODE="${1#*=}" ;;
+    superuser.sslcert=*) export PGSSLCERT="${1#*=}" ;;
+    superuser.sslkey=*) export PGSSLKEY="${1#*=}" ;;
+    superuser.sslrootcert=*) export PGSSLROOTCERT="${1#*=}" ;;
+  esac
+}
+
 # STATEMENT [SECONDS [DATABASE]]. Signs in as Patroni does.
 postgres_query() (
   connect_seconds=4 query_seconds=${2:-2}
@@ -372,14 +435,13 @@ postgres_query() (
     read -r host
   } <"$data/postmaster.pid" || exit
   case $host in '*' | 0.0.0.0 | ::) host=localhost ;; esac
-  case $(patroni_option postgresql.listen) in *,127.0.0.1* | *,localhost*) host=localhost ;; esac
-  case $(patroni_option postgresql.use_unix_socket) in [tTyY]* | on) host=${socket:-$host} ;; esac
-  login_keys='user|password|sslmode|sslcert|sslkey|sslrootcert'
-  eval "$(printf '%s\n' "$configuration" | sed -En "s/'/'\\\\''/g; s/superuser\.username=/superuser.user=/
-    s/^(postgresql\.authentication\.)?superuser\.($login_keys)=(.*)/export PG\U\2\E='\3'/p")"
+  ! patroni_lookup postgresql.listen || case $option in *,127.0.0.1* | *,localhost*) host=localhost ;; esac
+  ! patroni_lookup postgresql.use_unix_socket || case $option in [tTyY]* | on) host=${socket:-$host} ;; esac
+  each_line "$configuration" postgres_export_login
   export PGCONNECT_TIMEOUT="$connect_seconds" PGAPPNAME=quorate \
     PGOPTIONS="-c statement_timeout=${query_seconds}s -c search_path=pg_catalog" LC_ALL=C
-  export PGDATABASE="${3:-$(patroni_option postgresql.database || echo postgres)}"
+  patroni_lookup postgresql.database || option=postgres
+  export PGDATABASE="${3:-$option}"
   postgres_run psql -XwAtq -h "$host" -p "$number" -c "$1"
 )
 
@@ -426,7 +488,7 @@ patroni_stop_former_primary() (
 
 # Prints NAME=VALUE lines about what a client would meet.
 # A commit counts as stuck if it is still waiting at a second look.
-patroni_service() (
+patroni_service() {
   stuck_seconds=2 fresh_seconds=10
   { patroni_read && [ -x "$bin/psql" ]; } || die "psql or the data folder was not found."
   if postgres_runs_as_primary; then echo Primary=yes; fi
@@ -460,7 +522,7 @@ patroni_service() (
       postgres_query "select 'Stuck=yes' $waiting and pid = ${facts##*Waiting=}"
       ;;
   esac
-)
+}
 
 # Prints the last error of the past minute that is not about a client, from the journal or else from
 # PostgreSQL's own log.
@@ -510,29 +572,56 @@ patroni_pooler() (
 )
 
 # FORMAT URL… Requests them with one curl, and prints the format for each. Before version 7.68, curl takes them in turn.
-patroni_ask_each() (
+patroni_ask_each() {
   format=$1 in_turn_seconds=1
   shift
-  [ $# -gt 0 ] || exit 0
+  [ $# -gt 0 ] || return 0
   for url; do
     shift
     set -- "$@" -o /dev/null --url "$url"
   done
   patroni_api --parallel --parallel-immediate -w "$format\n" "$@" 2>/dev/null ||
     [ $? != 2 ] || patroni_api -m "$in_turn_seconds" -w "$format\n" "$@" 2>/dev/null || true
-)
+}
 
 # Prints Patroni's list of members on one line, its synchronous_mode, and "SECONDS URL" for a connection to each other
 # member's REST API (0 if it failed). The rest of the configuration may contain passwords.
-patroni_cluster() (
+patroni_cluster() {
   both=$(patroni_api -f --fail-early -w '\n' --url "$endpoint/cluster" --url "$endpoint/config") ||
     [ -n "$both" ] || exit
-  printf '%s\n' "$both" | sed -En '1p; 2s/.*"(synchronous_mode)": "?([[:alnum:]]+).*/\1=\2/p'
+  list=${both%%[[:cntrl:]]*}
+  printf '%s\n' "$list"
+  case $both in
+    "$list"*'"synchronous_mode": '*)
+      mode=${both##*'"synchronous_mode": '}
+      mode=${mode#'"'}
+      echo "synchronous_mode=${mode%%[![:alnum:]]*}"
+      ;;
+  esac
+  urls=''
+  each_line "$(printf '%s\n' "$list" | patroni_listed)" patroni_note_peer
   set -f
-  # shellcheck disable=SC2046 # URLs have no spaces
-  patroni_ask_each '%{time_connect} %{url_effective}' $(printf '%s\n' "$both" | head -n 1 | patroni_listed |
-    while read -r _ _ url _ name; do [ "$name" = "$member_name" ] || [ "$url" = - ] || echo "$url/liveness"; done)
-)
+  # shellcheck disable=SC2086 # URLs have no spaces
+  patroni_ask_each '%{time_connect} %{url_effective}' $urls
+}
+
+# LINE of patroni_listed. Adds the REST API of another member to $urls.
+patroni_note_peer() {
+  url=${1#* * }
+  [ "${url#* * }" = "$member_name" ] || [ "${url%% *}" = - ] || urls="$urls ${url%% *}/liveness"
+}
+
+# Prints the poll's answers host, patroni and cluster.
+# Patroni 3.0.2 does not say whether a replica streams, so the WAL receiver is looked for.
+patroni_poll_member() {
+  printf '%s\n' "Now=$(date +%s)" "Nodes=$nodes"
+  if grep -qsa '^postgres: \(.*: \)\{0,1\}wal \{0,1\}receiver' /proc/[0-9]*/cmdline; then echo Receiver=yes; fi
+  next_answer 0 patroni
+  [ "$kind" != witness ] || return 0
+  patroni_api --fail-early -w '\n%{http_code}\n' --url "$endpoint/leader" --url "$endpoint/replica?lag=$max_lag"
+  next_answer $? cluster
+  patroni_cluster
+}
 
 # Connects to the member that holds the leader lock. This runs twice a second, so it does not read the configuration.
 patroni_probe() (
@@ -738,7 +827,7 @@ patroni_reload() (
 
 patroni_responds() { patroni_api -o /dev/null --url "$endpoint/liveness"; }
 postgres_responds() (patroni_read && postgres_query 'select 1')
-patroni_store_responds() { patroni_voters "$etcd_endpoint"; }
+patroni_store_responds() (patroni_voters "$etcd_endpoint")
 patroni_store_has_peers() {
   patroni_etcd "$etcd_endpoint" etcd_check_own_peer && patroni_etcd "$etcd_endpoint" etcd_check_peers
 }

@@ -76,33 +76,12 @@ discover:
 # Each node is asked about itself, because /cluster lists a dead member as healthy until its key expires.
 poll:
   answers:
-    patroni:
-      run: |
-        [ "$kind" = witness ] || patroni_api --fail-early -w '\n%{http_code}\n' --url "$endpoint/leader" --url "$endpoint/replica?lag=$max_lag"
-    cluster: {run: '[ "$kind" = witness ] || patroni_cluster'}
+    host: {run: patroni_poll_member, as: pairs}
+    patroni: {from: host}
+    cluster: {from: host}
     sql: {run: '[ "$kind" = witness ] || patroni_service', as: pairs}
-    # Patroni 3.0.2 does not say whether a replica streams, so the WAL receiver is looked for.
-    host:
-      run: |
-        printf '%s\n' "Now=$(date +%s)" "Nodes=$nodes"
-        if grep -qsa '^postgres: \(.*: \)\{0,1\}wal \{0,1\}receiver' /proc/[0-9]*/cmdline; then echo Receiver=yes; fi
-      as: pairs
-    etcd:
-      run: |
-        case $kind in *database) exit ;; esac
-        patroni_etcd "$etcd_endpoint" etcd_health || { status=$?; patroni_etcd '' etcd_pid >/dev/null || echo stopped; exit "$status"; }
-    # The other etcd members are asked directly, because their hosts need not be connected.
-    voters:
-      run: |
-        [ "$dcs" = etcd ] && list=$(patroni_voters "$etcd_endpoint") || exit
-        printf '%s\n' "$list"
-        set -f
-        set -- $(printf '%s\n' "$list" | awk -F = -v kind="$kind" '{ split($1, key, ".") } $1 == "header.member_id" && kind !~ /database/ { own = $2 "" }
-          key[3] == "ID" && $2 == own { asked[key[2]] = 1 }
-          key[3] == "clientURLs" && $2 ~ /^https?:/ && $2 !~ /\/\/(127\.|0\.|localhost|\[::1?\])/ && !asked[key[2]]++ { print $2 "/health" }')
-        insecure=false
-        patroni_etcd '' patroni_ask_each 'health=%{http_code} %{url_effective}' "$@"
-      as: pairs
+    etcd: {run: patroni_poll_store}
+    voters: {from: etcd, as: pairs}
   jq: |
     def bytes: capture("^(?<n>[0-9.]+) *((?<unit>[kMGT]?)B)?$") | (.n | tonumber) * pow(1024; {k: 1, M: 2, G: 3, T: 4}[.unit // ""] // 0);
     def why: .error | split("\n")[0] // "no valid response" | rtrimstr(".");
