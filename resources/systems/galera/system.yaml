@@ -27,9 +27,14 @@ discover:
 
 poll:
   answers:
-    db:
+    arbiter:
       run: |
-        printf '%s\n' "hosts=$(echo "$nodes" | wc -w)" "listed=$nodes"
+        [ "$kind" = arbiter ] && ss -Htnp state established | grep -c garbd
+        next_answer $? db
+        set -f
+        set -- $nodes
+        set +f
+        printf '%s\n' "hosts=$#" "listed=$nodes"
         state=$(sql "show global status like 'wsrep%'; select 'version', @@version; select 'peers', @@wsrep_cluster_address;
           show global status like 'Threads_connected'; select 'max_connections', @@max_connections;
           select 'name', @@wsrep_cluster_name;
@@ -37,8 +42,7 @@ poll:
         printf '%s\n' "$state"
         case $state in *flow_control_requested?true*) ! is_stalled "$state" || echo stalled=yes ;; esac
         exit "$code"
-      as: pairs
-    arbiter: {run: '[ "$kind" = arbiter ] && ss -Htnp state established | grep -c garbd'}
+    db: {from: arbiter, as: pairs}
   jq: |
     .arbiter.ok as $arbiter | (.db.status == 124) as $hangs | .db.pairs | (.wsrep_cluster_status == "Primary") as $primary
     | (if $primary then (.wsrep_cluster_size | tonumber) - (.hosts | tonumber) else 0 end) as $unlisted

@@ -77,18 +77,19 @@ poll:
         vrrp_each vrrp_ask_owner
     own: {run: have curl && proxy_state}
     outside: {request: {url: "$probe_url"}}
-    # Its program is asked for the version only if root runs it.
-    vrrp:
+    # /proc/PID/exe is the running program, even after the file on disk has been replaced.
+    # keepalived's program is asked for the version only if root runs it.
+    proxy:
       run: |
+        pid=$(if [ -n "$unit" ]; then service_pid; else proxy_find; fi) && proxy_version "/proc/$pid/exe"
+        next_answer $? vrrp
         state=$(TZ=UTC systemctl show -p LoadState,ActiveState,NRestarts,ActiveEnterTimestamp,MainPID,User,ControlGroup,FreezerState -- "$keepalived_unit") || exit
         printf '%s\n' "$state"
         if service_is_suspended "$state"; then echo Suspended=yes; exit; fi
         vrrp_state || exit
         pid=${state#*MainPID=}
         case $state in *User=[![:space:]]*) ;; *) "/proc/${pid%%[!0-9]*}/exe" -v 2>&1 | grep '^Keepalived v' || true ;; esac
-      as: pairs
-    # /proc/PID/exe is the running program, even after the file on disk has been replaced.
-    proxy: {run: 'pid=$(if [ -n "$unit" ]; then service_pid; else proxy_find; fi) && proxy_version "/proc/$pid/exe"'}
+    vrrp: {from: proxy, as: pairs}
   jq: |
     .vrrp.pairs as $vrrp
     | [.addresses.text | scan("(\\S+)=([a-z]+):?(.*)") | {address: .[0], state: .[1], port: .[2]}] as $all

@@ -52,12 +52,17 @@ discover:
 
 poll:
   answers:
-    node: {run: own_node}
+    boot: {run: 'read -r id </proc/sys/kernel/random/boot_id; printf %s "$id"; next_answer $? node; own_node'}
+    node: {from: boot}
     health: {run: component_health, as: pairs}
-    boot: {run: read -r id </proc/sys/kernel/random/boot_id; printf %s "$id"}
     api: {run: '! is_control_plane || api_get "$api_url/version" -f'}
-    etcd: {run: '! is_control_plane || status_and_members'}
-    etcd_health: {run: '! is_control_plane || etcd_http /health'}
+    etcd:
+      run: |
+        is_control_plane || exit 0
+        status_and_members
+        next_answer $? etcd_health
+        etcd_http /health
+    etcd_health: {from: etcd}
   jq: |
     def why: (.error // "") + (.text // "") | (split("\n")[0] // "no response") | sub("^curl: \\([0-9]+\\) "; "");
     def number: ltrimstr("v") | sub("[-+].*"; "");

@@ -27,8 +27,8 @@ discover:
 
 poll:
   answers:
-    health: {run: run_health}
-    version: {run: installed_version}
+    version: {run: 'installed_version; next_answer $? health; run_health'}
+    health: {from: version}
   jq: |
     (.health | [.text, .error | splits("\n") | select(test("\\S"))] | last // "no output") as $said
     | {ready: .health.ok, version: (.version.text | scan("\\S+") // null)}
