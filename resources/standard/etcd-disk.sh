@@ -21,7 +21,8 @@ etcd_locate_data() {
 # Sets $options, $data_dir and $wal_dir to those of the running member.
 etcd_read_process() {
   pid=$(etcd_pid) || return
-  options=$(etcd_options "$pid") container=$(process_container "$pid")
+  process_read_container "$pid"
+  options=$(etcd_options "$pid") container=$q_container
   etcd_locate_data
 }
 

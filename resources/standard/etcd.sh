@@ -89,13 +89,14 @@ etcd_health() { etcd_http /health "$@"; }
 
 # The same program also serves as a proxy. In the service $unit, it may have any name.
 etcd_pid() (
-  if [ -n "${unit:-}" ] && pid=$(service_property MainPID) && read -r name 2>/dev/null <"/proc/$pid/comm" &&
+  if [ -n "${unit:-}" ] && service_lookup MainPID && read -r name 2>/dev/null <"/proc/$q_property/comm" &&
     [ "$name" = etcd ]; then
-    echo "$pid"
+    echo "$q_property"
     exit
   fi
   for pid in $(process_list etcd); do
-    case $(process_arguments "$pid" | head -n 1) in
+    cut_first_line "$(process_arguments "$pid")"
+    case $q_first_line in
       grpc-proxy | gateway) ;;
       *)
         echo "$pid"
@@ -134,12 +135,12 @@ etcd_file_options() {
   yaml_flatten <"$1" | sed 's/^client-transport-security\.//; s/^peer-transport-security\./peer-/'
 }
 
-# PID. Prints FLAG=VALUE lines. With a configuration file, etcd ignores its flags and variables.
-etcd_options() (
+# PID. Prints FLAG=VALUE lines, and changes $options. With a configuration file, etcd ignores its flags and variables.
+etcd_options() {
   options=$(etcd_given "$(process_environment "$1")" "$(process_arguments "$1")")
   etcd_lookup config-file
   if [ -n "$value" ]; then etcd_file_options "$(process_path "$1" "$value")"; else printf '%s\n' "$options"; fi
-)
+}
 
 # FLAG [DEFAULT]. These need $pid, its $options and its $container.
 etcd_lookup() {
@@ -162,7 +163,7 @@ etcd_lookup_file() {
   case $pid:$container$value in
     "$pid": | "$pid":/*) ;;
     :*) value=$(realpath -ms "${work_dir:-}/$value") ;;
-    *) value=$(process_path "$pid" "$value") ;;
+    *) process_read_path "$pid" "$value" && value=$q_path ;;
   esac
 }
 
@@ -171,18 +172,36 @@ etcd_file() {
   printf '%s\n' "$value"
 }
 
-# Prints the URLs by which this host may reach the listeners, loopback first. A container may have a network of its own.
-etcd_urls() (
+# FLAG [DEFAULT]. Sets $value to the URLs by which this host may reach the listeners, one a line, loopback first.
+# A container may have a network of its own.
+etcd_lookup_urls() {
   etcd_lookup "$@"
-  [ -n "$value" ] || exit 0
-  own=127.0.0.1
+  [ -n "$value" ] || return 0
+  q_own=127.0.0.1
   # shellcheck disable=SC3013 # dash, bash and BusyBox have it
   [ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] ||
-    own=$(awk '/32 host/ && last !~ /^127/ { print last; exit } { last = $2 }' "/proc/$pid/net/fib_trie")
-  etcd_option "$@" | tr ', ' '[\n*]' | awk -v own="//$own:" '!/^https?:/ { next }
-    { sub(/\/$/, ""); sub(/\/\/(0\.0\.0\.0|\[::\])?:/, own) }
-    index($0, own) { print; next } { rest = rest $0 "\n" } END { printf "%s", rest }'
-)
+    q_own=$(awk '/32 host/ && last !~ /^127/ { print last; exit } { last = $2 }' "/proc/$pid/net/fib_trie") || true
+  value=$(urls=$value awk -v own="//$q_own:" 'BEGIN {
+    count = split(ENVIRON["urls"], urls, /[, ]/)
+    for (i = 1; i <= count; i++) {
+      if ((url = urls[i]) !~ /^https?:/) continue
+      sub(/\/$/, "", url); sub(/\/\/(0\.0\.0\.0|\[::\])?:/, own, url)
+      if (index(url, own)) print url; else rest = rest url "\n"
+    }
+    printf "%s", rest }')
+}
+
+etcd_urls() {
+  etcd_lookup_urls "$@"
+  print_line "$value"
+}
+
+# FLAG. Sets $value to the first of those URLs that uses TLS.
+etcd_lookup_tls_url() {
+  etcd_lookup_urls "$1"
+  case $value in *https://*) cut_first_line "https://${value#*https://}" ;; *) q_first_line='' ;; esac
+  value=$q_first_line
+}
 
 # [VERIFY-OPTION]. Prints "CERTIFICATE|KEY" for each client certificate that the CA $trusted issued and that is kept
 # near etcd's own files.
@@ -225,8 +244,12 @@ etcd_try_identities() {
 # If etcd does not answer, they are the likeliest ones.
 # The CA that etcd trusts need not be its own issuer, so its certificate is tried as well.
 etcd_connect() {
-  trusted=$(etcd_file trusted-ca-file) chosen=${ca_file:-} code='' searches=
-  served=$(etcd_file cert-file "$(etcd_option data-dir "$(etcd_option name default).etcd")/fixtures/client/cert.pem")
+  etcd_lookup_file trusted-ca-file
+  trusted=$value chosen=${ca_file:-} code='' searches=
+  etcd_lookup name default
+  etcd_lookup data-dir "$value.etcd"
+  etcd_lookup_file cert-file "$value/fixtures/client/cert.pem"
+  served=$value
   [ -n "${cert_file:-}" ] || [ -z "$trusted" ] ||
     searches=yes cert_file=$served key_file=${key_file:-$(etcd_file key-file)}
   urls=${endpoint:-$(
@@ -269,36 +292,46 @@ etcd_guess_identity() {
 
 # Prints certificate=USE|FILE-OR-URL, and |FIELD=VALUE for the further fields of discovery. A member also presents its
 # certificates as a client, to its peers and its own gateway, unless it has separate ones for that.
-etcd_certificates() (
-  clients=$(etcd_urls listen-client-urls | grep -m 1 ^https) peers=$(etcd_urls listen-peer-urls | grep -m 1 ^https)
-  gateway=$(etcd_file client-cert-file) caller=$(etcd_file peer-client-cert-file) \
-  peer_ca=$(etcd_file peer-trusted-ca-file)
-  server="key=$(etcd_file key-file)|served=$clients"
-  server="$server|names=$(etcd_option advertise-client-urls),$endpoint|trusted-by=CA|usages=server"
-  peer="key=$(etcd_file peer-key-file)|served=$peers"
-  peer="$peer|names=$(etcd_option initial-advertise-peer-urls)|trusted-by=peer CA|usages=server"
+etcd_certificates() {
+  etcd_lookup_tls_url listen-client-urls && clients=$value
+  etcd_lookup_tls_url listen-peer-urls && peers=$value
+  etcd_lookup_file client-cert-file && gateway=$value
+  etcd_lookup_file peer-client-cert-file && caller=$value
+  etcd_lookup_file peer-trusted-ca-file && peer_ca=$value
+  etcd_lookup_file key-file && server="key=$value|served=$clients"
+  etcd_lookup advertise-client-urls && server="$server|names=$value,$endpoint|trusted-by=CA|usages=server"
+  etcd_lookup_file peer-key-file && peer="key=$value|served=$peers"
+  etcd_lookup initial-advertise-peer-urls && peer="$peer|names=$value|trusted-by=peer CA|usages=server"
   [ -n "$gateway" ] || server=$server${trusted:+,client}
   [ -n "$caller" ] || peer=$peer${peer_ca:+,client}
-  printf 'certificate=%s\n' "server|$clients" "server|$(etcd_file cert-file)|$server" "CA|$trusted" \
-    "CA|${ca_file#"$served"}" "peer|$peers" "peer|$(etcd_file peer-cert-file)|$peer" \
-    "peer|$caller|key=$(etcd_file peer-client-key-file)|trusted-by=peer CA|usages=client" \
-    "peer CA|$peer_ca" "client|$gateway|key=$(etcd_file client-key-file)|trusted-by=CA|usages=client" \
-    "client|${cert_file:-}|key=${key_file:-${cert_file:-}}|trusted-by=CA|usages=client" | grep '|\(/\|https:\)' || true
-)
+  etcd_lookup_file cert-file && server="$value|$server"
+  etcd_lookup_file peer-cert-file && peer="$value|$peer"
+  etcd_lookup_file peer-client-key-file && caller="$caller|key=$value"
+  etcd_lookup_file client-key-file && gateway="$gateway|key=$value"
+  for entry in "server|$clients" "server|$server" "CA|$trusted" "CA|${ca_file#"$served"}" "peer|$peers" "peer|$peer" \
+    "peer|$caller|trusted-by=peer CA|usages=client" "peer CA|$peer_ca" "client|$gateway|trusted-by=CA|usages=client" \
+    "client|${cert_file:-}|key=${key_file:-${cert_file:-}}|trusted-by=CA|usages=client"; do
+    case $entry in *'|/'* | *'|https:'*) printf 'certificate=%s\n' "$entry" ;; esac
+  done
+}
 
 # Like a snapshot, this needs the role root if user authentication is on.
 etcd_roles() { etcd_ask auth/role/list role list; }
 etcd_roles_by_certificate() (etcd_password='' etcd_roles)
 
 # PID. Prints NAME=VALUE lines: the facts of the process, the settings, the certificates, and why a snapshot would fail.
-etcd_facts() (
+# It changes the settings, so it needs the subshell of process_examine.
+etcd_facts() {
   pid=$1
   process_facts "$pid"
-  options=$(etcd_options "$pid") container=$(process_container "$pid")
+  process_read_container "$pid"
+  options=$(etcd_options "$pid") container=$q_container
   set -f
   # An image's programs are not run on the host.
   [ -n "${etcdctl:-}$container" ] || etcdctl=$(program_beside "$(process_program "$pid")" etcdctl)
-  http_endpoint=${http_endpoint:-$(etcd_urls listen-client-http-urls | head -n 1)}
+  etcd_lookup_urls listen-client-http-urls
+  cut_first_line "$value"
+  http_endpoint=${http_endpoint:-$q_first_line}
   have curl || echo missing=curl
   if etcd_connect; then
     if etcd_status 2>/dev/null | grep -q '"isLearner": *true'; then
@@ -314,7 +347,7 @@ etcd_facts() (
   printf '%s\n' "endpoint=$endpoint" "http-endpoint=$http_endpoint" "etcdctl=${etcdctl:-}" \
     "ca-file=$ca_file" "cert-file=${cert_file:-}" "key-file=${key_file:-}"
   etcd_certificates
-)
+}
 
 # Prints nothing if no member runs.
 etcd_find() (

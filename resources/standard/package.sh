@@ -6,8 +6,8 @@
 package_owner() (
   real=$(readlink -f "$1") || exit
   for path in "$real" "${real#/usr}"; do
-    [ "$(readlink -f "$path")" = "$real" ] || continue
-    name=$(dpkg-query --search "$path" 2>/dev/null | sed -n '/diversion /d; s/[:,].*//p' | head -n 1)
+    [ "$path" = "$real" ] || [ "$(readlink -f "$path")" = "$real" ] || continue
+    name=$(dpkg-query --search "$path" 2>/dev/null | sed -n '/diversion /d; /[:,]/ { s/[:,].*//p; q; }')
     if [ -n "$name" ]; then
       echo "deb $name"
       exit

@@ -1,25 +1,46 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Facts about a running process. The first argument is its ID, unless a comment says otherwise.
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154 # functions of other files set variables
 
-process_field() { awk -v name="$2:" '$1 == name { print $2 }' "/proc/$1/status"; }
-process_user() { id -nu "$(process_field "$1" Uid)" 2>/dev/null || process_field "$1" Uid; }
+# Discovery needs many of these facts, so the functions process_read_NAME set $q_NAME, which needs no subshell.
+
+# PID FIELD. The first word of this line of its status.
+process_read_field() {
+  q_field=''
+  while IFS= read -r q_line; do
+    case $q_line in "$2:"*) q_field=${q_line#*:?} && break ;; esac
+  done <"/proc/$1/status" || true
+  q_field=${q_field%%[[:space:]]*}
+}
+
+process_user() {
+  process_read_field "$1" Uid
+  id -nu "$q_field" 2>/dev/null || print_line "$q_field"
+}
+
 process_environment() { tr '\n\0' ' \n' <"/proc/$1/environ"; }
 process_variable() { process_environment "$1" | value_of "$2"; }
 
-process_cgroup() {
+process_read_cgroup() {
+  q_cgroup=''
   while IFS=: read -r _ q_controller q_group; do
-    case $q_controller:$q_group in
-      :/?* | name=systemd:/?*)
-        printf '%s\n' "$q_group"
-        break
-        ;;
-    esac
+    case $q_controller:$q_group in :/?* | name=systemd:/?*) q_cgroup=$q_group && break ;; esac
   done <"/proc/$1/cgroup" || true
 }
 
 # Package managers rename a running program before they delete it.
-process_executable() { readlink "/proc/$1/exe" | sed 's/ (deleted)$//; s/\.dpkg-[a-z]*$//; s/;[0-9a-f]\{8\}$//; q'; }
+process_read_executable() {
+  q_executable=$(readlink "/proc/$1/exe") || true
+  cut_first_line "$q_executable"
+  q_executable=${q_first_line%' (deleted)'}
+  case ${q_executable##*.dpkg-} in *[!a-z]*) ;; *) q_executable=${q_executable%.dpkg-*} ;; esac
+  case ${q_executable##*;} in *[!0-9a-f]*) ;; ????????) q_executable=${q_executable%;*} ;; esac
+}
+
+process_executable() {
+  process_read_executable "$1"
+  print_line "$q_executable"
+}
 
 # PID [COUNT]. The command line, one word a line, without an interpreter, its options, and COUNT further words.
 process_command() {
@@ -46,14 +67,17 @@ process_option() {
 
 # The binary or script. If it was started through a link, this is the link.
 process_program() (
-  binary=$(process_executable "$1")
-  called=$(process_command "$1" | head -n 1)
+  process_read_executable "$1"
+  binary=$q_executable
+  cut_first_line "$(process_command "$1")"
+  called=$q_first_line
   case $called in [!/]*) called=$(readlink "/proc/$1/cwd")/${called#./} ;; esac
   case ${binary##*/} in
     *python* | perl* | ruby* | node | sh | bash | dash) [ -f "/proc/$1/root$called" ] || called=$binary ;;
-    *) [ "$(readlink -f "$called")" = "$binary" ] || called=$binary ;;
+    *) [ "$called" = "$binary" ] || [ "$(readlink -f "$called")" = "$binary" ] || called=$binary ;;
   esac
-  printf '%s\n' "$called" | head -n 1
+  cut_first_line "$called"
+  printf '%s\n' "$q_first_line"
 )
 
 process_is_in_pod() {
@@ -61,106 +85,138 @@ process_is_in_pod() {
   return 1
 }
 
-# Prints "pod", "container" or nothing.
-process_container() {
+# "pod", "container" or nothing.
+process_read_container() {
+  q_container=''
   # shellcheck disable=SC3013 # dash, bash and BusyBox have it
   if process_is_in_pod "$1" && ! process_is_in_pod self; then
-    echo pod
+    q_container=pod
   elif [ -e "/proc/$1/root" ] && ! [ "/proc/$1/root" -ef / ] && ! [ "/proc/$1/ns/mnt" -ef /proc/self/ns/mnt ]; then
-    echo container
+    q_container=container
   fi
 }
 
-# PID PATH. Prints where the host finds a file that the process knows by this path.
+# PID PATH. Where the host finds a file that the process knows by this path.
+process_read_path() {
+  q_path=$2
+  case $2 in
+    '') return ;;
+    [!/]*)
+      q_path=$(readlink "/proc/$1/cwd") || true
+      q_path=${q_path%/}/$2
+      ;;
+  esac
+  process_read_container "$1"
+  [ -z "$q_container" ] ||
+    [ "$(stat -Lc %d:%i "$q_path" 2>&1)" = "$(stat -Lc %d:%i "/proc/$1/root$q_path" 2>&1)" ] ||
+    q_path=/proc/$1/root$q_path
+}
+
 process_path() {
-  case $2 in '') return ;; [!/]*) set -- "$1" "$(readlink "/proc/$1/cwd" | sed 's|/$||')/$2" ;; esac
-  [ -z "$(process_container "$1")" ] ||
-    [ "$(stat -Lc %d:%i "$2" 2>&1)" = "$(stat -Lc %d:%i "/proc/$1/root$2" 2>&1)" ] ||
-    printf %s "/proc/$1/root"
-  printf '%s\n' "$2"
+  process_read_path "$@"
+  print_line "$q_path"
 }
 
 # The system service whose control group contains it, which may be cron or a supervisor.
-process_service() {
-  q_group=$(process_cgroup "$1")/
-  case $q_group in
-    */user.slice/*) ;;
-    *.service/*)
-      q_group=${q_group%%.service/*}
-      printf '%s\n' "${q_group##*/}"
-      ;;
+process_read_service() {
+  process_read_cgroup "$1"
+  q_service=$q_cgroup/
+  case $q_service in
+    */user.slice/*) q_service='' ;;
+    *.service/*) q_service=${q_service%%.service/*} ;;
   esac
+  q_service=${q_service##*/}
 }
 
 # The service that exists to run it, directly or through a wrapper.
 process_unit() (
-  name=$(process_service "$1")
-  [ -n "$name" ] || exit 0
-  if main=$(service_pid "$name") && [ "$main" != "$1" ]; then
-    case $(process_executable "$main") in
+  process_read_service "$1"
+  [ -n "$q_service" ] || exit 0
+  if service_read_pid "$q_service" && [ "$q_property" != "$1" ]; then
+    case $(process_executable "$q_property") in
       */sh | */[bd]ash | */su | */sudo | */runuser | "$(process_executable "$1")") ;;
       *) exit 0 ;;
     esac
   fi
-  printf '%s\n' "$name"
+  printf '%s\n' "$q_service"
 )
 
-# Prints 1 for the main process of a service and 2 for another that an administrator started.
+# 1 for the main process of a service and 2 for another that an administrator started.
 # Fails for one that any user could have started: from a login, from cron, or in a pod without the host's network.
-process_rank() (
-  name=$(process_service "$1") user=$(process_field "$1" Uid) main=
-  [ -z "$name" ] || main=$(service_pid "$name") || true
-  if [ "$main" = "$1" ]; then
-    echo 1
-    exit
-  fi
-  if [ "$(process_container "$1")" = pod ]; then
-    [ "$(readlink "/proc/$1/ns/net")" = "$(readlink /proc/self/ns/net)" ] || exit
-  fi
-  case $user:$(process_cgroup "$1") in
+process_read_rank() {
+  q_rank=1 q_main_pid=''
+  process_read_service "$1"
+  if [ -n "$q_service" ] && service_read_pid "$q_service"; then q_main_pid=$q_property; fi
+  [ "$q_main_pid" != "$1" ] || return 0
+  q_rank=2
+  process_read_container "$1"
+  [ "$q_container" != pod ] || [ "$(readlink "/proc/$1/ns/net")" = "$(readlink /proc/self/ns/net)" ] || return
+  process_read_field "$1" Uid
+  q_uid=$q_field
+  case $q_uid:$q_cgroup in
     0:* | "$(id -u)":*) ;;
-    */user.slice/*) exit 1 ;;
+    */user.slice/*) false ;;
     *.service | *.service/*)
-      [ -n "$main" ] && { [ "$(process_field "$1" PPid)" = "$main" ] || [ "$(process_field "$main" Uid)" = "$user" ]; }
+      [ -n "$q_main_pid" ] || return
+      process_read_field "$1" PPid
+      [ "$q_field" = "$q_main_pid" ] || { process_read_field "$q_main_pid" Uid && [ "$q_field" = "$q_uid" ]; }
       ;;
-    *) [ "$(process_cgroup "$1")" != "$(process_cgroup 1)" ] && [ -n "$(process_container "$1")" ] ;;
-  esac && echo 2
-)
+    *) [ -n "$q_container" ] && [ "$q_cgroup" != "$(process_read_cgroup 1 && printf %s "$q_cgroup")" ] ;;
+  esac
+}
+
+# NAME UNIT-ID. Reads paths in /proc. Prints "RANK START ID" for each process that runs this program.
+process_candidates() {
+  started_field=20 seen=' '
+  while IFS=/ read -r _ _ pid _; do
+    case $seen in *" $pid "*) continue ;; esac
+    seen="$seen$pid "
+    { read -r title <"/proc/$pid/comm" && [ -e "/proc/$pid/exe" ]; } || continue
+    if [ "$title" != "$1" ]; then
+      cut_first_line "$(process_command "$pid")"
+      [ "${q_first_line##*/}" = "$1" ] || continue
+    fi
+    process_read_service "$pid"
+    process_read_container "$pid"
+    [ -z "$2" ] || [ "$q_service.service" = "$2" ] || [ -n "$q_container" ] || continue
+    process_read_rank "$pid" || continue
+    echo "$q_rank $(awk -v at="$started_field" '{ sub(/.*\) /, ""); print $at }' "/proc/$pid/stat") $pid"
+  done
+}
 
 # NAME… Prints the IDs of the processes that run such a program, by rank and then by age. $unit limits the search.
 process_list() (
   only=${unit:+$(systemctl show -p Id --value -- "$unit")} || true
   for name; do
-    grep -lsF -e "$name" /proc/[0-9]*/cmdline /proc/[0-9]*/comm | cut -d / -f 3 | sort -u | while read -r pid; do
-      { read -r title <"/proc/$pid/comm" && [ -e "/proc/$pid/exe" ]; } || continue
-      [ "$title" = "$name" ] || [ "$(process_command "$pid" | sed 's|.*/||; q')" = "$name" ] || continue
-      [ -z "$only" ] || [ "$(process_service "$pid").service" = "$only" ] ||
-        [ -n "$(process_container "$pid")" ] || continue
-      rank=$(process_rank "$pid") || continue
-      echo "$rank $(sed 's/.*) //' "/proc/$pid/stat" | cut -d ' ' -f 20) $pid"
-    done
-  done 2>/dev/null | sort -k 1,1n -k 2,2n -k 3,3n | uniq | cut -d ' ' -f 3
+    grep -lsF -e "$name" /proc/[0-9]*/cmdline /proc/[0-9]*/comm | process_candidates "$name" "$only"
+  done 2>/dev/null | sort -u -k 1,1n -k 2,2n -k 3,3n | cut -d ' ' -f 3
 )
 
-process_find() { process_list "$@" | head -n 1 | grep .; }
+process_find() {
+  cut_first_line "$(process_list "$@")"
+  [ -n "$q_first_line" ] && echo "$q_first_line"
+}
 
 # PID FUNCTION. Prints what FUNCTION PID prints. Fails instead if the process ends or changes its program meanwhile, if
 # its service is stopping, or if systemd has only forked it. Such facts would replace the earlier ones, on which a
 # rollback depends.
 process_examine() (
-  q_binary=$(process_executable "$1")
+  process_read_executable "$1"
+  q_binary=$q_executable
   case $q_binary in */systemd | */systemd-executor) exit 1 ;; esac
   facts=$("$2" "$1") || true
-  name=$(process_service "$1" 2>/dev/null)
-  [ -z "$name" ] || [ "$(service_property ActiveState "$name")" != deactivating ] || exit
+  process_read_service "$1" 2>/dev/null
+  [ -z "$q_service" ] || ! service_lookup ActiveState "$q_service" || [ "$q_property" != deactivating ] || exit
   # With hidepid, only root can see whether it still runs.
-  { grep -qs . "/proc/$1/cmdline" || [ ! -r /proc/1/cmdline ]; } && [ "$(process_executable "$1")" = "$q_binary" ] &&
-    printf '%s\n' "$facts"
+  grep -qs . "/proc/$1/cmdline" || [ ! -r /proc/1/cmdline ] || exit
+  process_read_executable "$1"
+  [ "$q_executable" = "$q_binary" ] && printf '%s\n' "$facts"
 )
 
 # Prints NAME=VALUE lines for discovery.
 process_facts() (
-  path=$(process_program "$1") name=$(process_unit "$1") container=$(process_container "$1")
+  process_read_container "$1"
+  path=$(process_program "$1") name=$(process_unit "$1") container=$q_container
   if [ -n "$container" ]; then origin='container '; else origin=$(program_origin "$path"); fi
   printf '%s\n' "program=$path" "unit=$name" "user=$(process_user "$1")" "container=$container" \
     "installed-by=${origin%% *}" "packages=${origin#* }"

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Running programs whose paths came from the host.
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154 # functions of other files set variables
 
 die() {
   printf '%s\n' "$*" >&2
@@ -71,7 +71,12 @@ run_trusted() (
   }
   shift
   case $path in
-    /proc/[0-9]*) user=$(process_field "$(echo "$path" | cut -d / -f 3)" Uid) ;;
+    /proc/[0-9]*)
+      process=${path#/proc/}
+      process_read_field "${process%%/*}" Uid
+      user=$q_field
+      [ -n "$user" ]
+      ;;
     *) user=$(path_owner "$path" "$(command -v -- "$(program_interpreter "$path")" || echo "$path")") ;;
   esac || {
     echo "$path was not run." >&2

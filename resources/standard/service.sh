@@ -20,11 +20,9 @@ service_unanswered() {
 
 service_is_active() { service_lookup ActiveState "$@" && [ "$q_property" = active ]; }
 
-service_pid() {
-  service_lookup MainPID "$@" || return
-  case $q_property in '' | 0* | *[!0-9]*) return 1 ;; esac
-  echo "$q_property"
-}
+# Sets $q_property. Fails if the service has no main process.
+service_read_pid() { service_lookup MainPID "$@" && case $q_property in '' | 0* | *[!0-9]*) false ;; esac }
+service_pid() { service_read_pid "$@" && echo "$q_property"; }
 
 # Debian and SUSE leave a file. Red Hat's own tool is too slow for a poll, so this looks for a kernel or core library
 # that was installed after the boot.

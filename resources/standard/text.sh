@@ -2,6 +2,17 @@
 # Reading JSON and YAML on hosts without jq. Both become lines such as members.0.name=VALUE.
 # shellcheck shell=sh
 
+# TEXT. Sets $q_first_line, without the processes that a pipe to head needs.
+# shellcheck disable=SC2034
+cut_first_line() {
+  q_newline='
+'
+  q_first_line=${1%%"$q_newline"*}
+}
+
+# TEXT. Prints nothing if it is empty.
+print_line() { [ -z "$1" ] || printf '%s\n' "$1"; }
+
 # KEY. Prints its last value among the lines on standard input.
 value_of() {
   key="$1=" awk 'index($0, ENVIRON["key"]) == 1 { value = substr($0, length(ENVIRON["key"]) + 1) } END { print value }'
