@@ -38,6 +38,7 @@ q_inspect() {
   cd / || return
   [ -f "$package_dir/.staged" ] || package='' package_dir=''
   q_broken=$(need_basic_tools 2>&1)
+  unit_save_properties
   q_nice=$(nice echo works 2>/dev/null) # all checks start at once, and must not starve the service or its polls
   q_folder=$(mktemp -d /run/quorate-checks.XXXXXX 2>/dev/null ||
     mktemp -d /dev/shm/quorate-checks.XXXXXX 2>/dev/null) || {

@@ -89,11 +89,13 @@ etcd_health() { etcd_http /health "$@"; }
 
 # The same program also serves as a proxy. In the service $unit, it may have any name.
 etcd_pid() (
-  if [ -n "${unit:-}" ] && service_lookup MainPID && read -r name 2>/dev/null <"/proc/$q_property/comm" &&
-    [ "$name" = etcd ]; then
-    echo "$q_property"
-    exit
-  fi
+  for source in unit_recall service_lookup; do
+    if [ -n "${unit:-}" ] && "$source" MainPID "$unit" && read -r name 2>/dev/null <"/proc/$q_property/comm" &&
+      [ "$name" = etcd ]; then
+      echo "$q_property"
+      exit
+    fi
+  done
   for pid in $(process_list etcd); do
     cut_first_line "$(process_arguments "$pid")"
     case $q_first_line in

@@ -146,14 +146,14 @@ give_up() { exit 215; }
 # Fails with the reason if systemd could not start it.
 service_startable() (
   [ -n "${1:-$unit}" ] || not_applicable
-  name=$(service_property Id "$@") || exit
-  case $(systemctl is-enabled -- "$name" 2>/dev/null || true):$(service_property LoadState "$name") in
+  name=$(unit_setting Id "$@") || exit
+  case $(systemctl is-enabled -- "$name" 2>/dev/null || true):$(unit_setting LoadState "$name") in
     masked* | *:masked) die "$name is masked." ;;
     *:not-found) die "$name has no unit file." ;;
     *:loaded) ;;
     *) die "The unit file of $name is invalid: $(service_property LoadError "$name" | cut -d '"' -f 2)" ;;
   esac
-  for other in $(service_property Requires "$name"); do
+  for other in $(unit_setting Requires "$name"); do
     case $other in
       *.service)
         [ "$(service_property LoadState "$other")" = loaded ] ||
@@ -161,15 +161,15 @@ service_startable() (
         ;;
     esac
   done
-  if [ "$(service_property NeedDaemonReload "$name")" = yes ] &&
+  if [ "$(unit_setting NeedDaemonReload "$name")" = yes ] &&
     ! said=$(cd / && systemd-analyze verify --man=no -- "$name" 2>&1); then
     ! echo "$said" | grep -F "$name" || exit 1
   fi
-  user=$(service_property User "$name")
-  case $user:$(service_property DynamicUser "$name") in
+  user=$(unit_setting User "$name")
+  case $user:$(unit_setting DynamicUser "$name") in
     [!0-9:]*:no) id -- "$user" >/dev/null 2>&1 || die "$name runs as the user $user, who does not exist." ;;
   esac
-  [ -z "$(service_property RootDirectory "$name")$(service_property RootImage "$name")" ] || exit 0
+  [ -z "$(unit_setting RootDirectory "$name")$(unit_setting RootImage "$name")" ] || exit 0
   systemctl show -p ExecStartPre,ExecStart,EnvironmentFiles,WorkingDirectory -- "$name" |
     sed -n 's|^Exec[A-Za-z]*={ path=\(/[^;]*\) ; .*ignore_errors=no.*|-x \1|p
       s|^EnvironmentFiles*=\([^*?]*\) (ignore_errors=no)|-e \1|p

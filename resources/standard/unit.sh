@@ -7,6 +7,11 @@
 # shellcheck disable=SC2034
 unit_identify() {
   unit_id='' unit_names='' unit_file='' unit_load='' unit_changed=''
+  if unit_recall Id "$unit"; then
+    q_properties=${q_saved_properties-}
+  else
+    q_properties=$(systemctl show -p Id,Names,FragmentPath,LoadState,NeedDaemonReload -- "$unit") || true
+  fi
   while IFS='=' read -r q_key q_value; do
     case $q_key in
       Id) unit_id=$q_value ;;
@@ -16,7 +21,7 @@ unit_identify() {
       NeedDaemonReload) unit_changed=$q_value ;;
     esac
   done <<LINES
-$(systemctl show -p Id,Names,FragmentPath,LoadState,NeedDaemonReload -- "$unit")
+$q_properties
 LINES
 }
 

@@ -8,10 +8,11 @@ source "$(dirname "$0")/lib.sh"
 source "$(dirname "$0")/etcd-layout.sh"
 
 # Connects, and leaves on the host the variables with which Quorate runs the checks there.
+# What the inspection has saved of the unit is left out, because it would hide a systemctl that fails.
 prepare_subjects() { # system host [options of connect…]
   local definition
   definition=$(copy_definition "$1")/system.yaml
-  sed -i 's|^preflight:$|&\n  variables: {title: Variables, run: "export -p >/var/tmp/variables", before: [any]}|' "$definition"
+  sed -i 's|^preflight:$|&\n  variables: {title: Variables, run: "unset q_saved_unit q_saved_properties; export -p >/var/tmp/variables", before: [any]}|' "$definition"
   connect "$1" --accept-system "${@:3}"
   ctl preflight >/dev/null || (($? == 1))
   copy_subjects "$1" "$2"

@@ -191,6 +191,29 @@ http://b:8008/liveness" eval "$patroni; patroni_cluster"
   refuses 'does not list' eval "$patroni; patroni_probe"
 }
 
+# The stand-in's properties are those of the moment at which it is asked.
+test_saved_properties() {
+  . "$library/unit-saved.sh"
+  stand_in systemctl 'case $* in
+      *--value*) echo "$now" ;;
+      *) printf "%s\n" $shown; exit "$code" ;;
+    esac'
+  export now=fresh shown='Id=db.service DynamicUser=no User= MainPID=1' code=0
+  unit=db
+  unit_save_properties
+  prints no unit_setting DynamicUser
+  prints '' unit_setting User db.service
+  prints fresh unit_setting User other
+  prints fresh unit_setting LoadState
+  prints fresh service_property MainPID
+  code=1
+  unit_save_properties
+  prints fresh unit_setting DynamicUser
+  shown='' code=0
+  unit_save_properties
+  prints fresh unit_setting DynamicUser
+}
+
 # As sh, bash 4 keeps a variable that is assigned in front of a function. So such a call must have a subshell to itself.
 test_assignments_before_functions() {
   cd "$library/.."

@@ -110,7 +110,8 @@ Async<PollOutput> askInBackground(Hosts& hosts, const NodeId& node,
                                   Seconds timeout, const std::stop_token& stop)
 {
     const QByteArray marker = ssh::newMarker();
-    QByteArray script = nodeScript("../standard/unknown.sh") + nodeScript("inspect.sh")
+    QByteArray script = nodeScript("../standard/unknown.sh")
+                        + nodeScript("../standard/unit-saved.sh") + nodeScript("inspect.sh")
                         + "q_seconds=" + QByteArray::number(qint64{timeout.count()})
                         + "\nq_checks() { :";
     QStringList shown;
