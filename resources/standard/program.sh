@@ -54,9 +54,9 @@ run_as() (
   case $user:$(id -u) in 0:* | root:* | *:[!0]*) exec "$@" ;; esac
   have setpriv || die "setpriv is needed to run $1 as the user $user. Install util-linux."
   account=$(getent passwd "$user") || true
-  HOME=${account#*:*:*:*:*:}
-  HOME=${HOME%%:*}
-  if group=$(id -g "$user" 2>/dev/null); then groups=--init-groups; else group=65534 groups=--clear-groups; fi
+  group=${account#*:*:*:} HOME=${account#*:*:*:*:*:}
+  group=${group%%:*} HOME=${HOME%%:*} groups=--init-groups
+  [ -n "$group" ] || group=65534 groups=--clear-groups
   exec setpriv --reuid "$user" --regid "$group" "$groups" --no-new-privs -- "$@"
 )
 
