@@ -274,7 +274,7 @@ discover:
   jq: '{found: true, settings: .file.pairs}'
 poll:
   answers: {started: {run: 'cat "$HOST/started"'}}
-  jq: '{ready: true, version: "1.0", instance: "at\(.started.text)"}'
+  jq: '{ready: true, version: "1.0", member: $node, instance: "\($node)\(.started.text)"}'
 preflight:
   port:
     title: The port is usable
