@@ -16,6 +16,7 @@ constexpr Millis kEagerPause{200};
 constexpr Millis kEagerPeriod = Seconds(3);
 constexpr Millis kUndisturbedPause = Seconds(2);
 constexpr Millis kStabilisingInterval = Seconds(1);
+constexpr Millis kPeerPause = Seconds(3); ///< while another node stabilises
 constexpr Millis kFollowPauseMin{50};
 constexpr int kFollowsPerAge = 20;
 
@@ -86,7 +87,7 @@ TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
         return std::min(std::max(usual, askedAt + kStabilisingInterval), stableAt);
     }
     // The other nodes are polled afresh before the next one leaves.
-    return std::max(usual, answeredAt + kUndisturbedPause);
+    return std::max(usual, answeredAt + kPeerPause);
 }
 
 bool needsFreshPoll(const procedure::Plan& made, const run::RunState& state, const NodeId& node)

@@ -194,6 +194,9 @@ TEST_F(Pace, ItsPeersArePolledEagerlyOnlyOnceTheAwaitedNodeHasAnswered)
     EXPECT_EQ(peerPause(), Seconds(2));
     m_bench.look();
     EXPECT_EQ(peerPause(), Millis(200));
+    m_bench.node(3).state = NodeState::Ready;
+    m_bench.look();
+    EXPECT_EQ(peerPause(), Seconds(3));
 }
 
 TEST_F(Pace, AJobThatWasStartedBesideAnotherPollsOnlyItsOwnHost)
