@@ -72,7 +72,7 @@ TEST_F(LoggedCommands, IncludePollsJobsAndUploadsButNoSudoPasswordOrOutput)
 {
     const WatchedLog watched;
     write("remote/sudo",
-          "#!/bin/sh\n[ \"$1\" = -S ] || { echo 'sudo: a password is required'; exit 1; }\n"
+          "#!/bin/sh\n[ \"$1\" = -S ] || { echo 'sudo: a password is required' >&2; exit 1; }\n"
           "printf 'Password: '; read -r typed; shift; exec \"$@\"\n");
     QFile::setPermissions(path("remote/sudo"), QFile::ReadOwner | QFile::ExeOwner);
     replies = {kCallSecret};
