@@ -151,7 +151,7 @@ compare_status() { # Ansible's command, target
   local round size
   size=$(wc -w <<<"$hosts")
   on_each "$hosts" 'loginctl enable-linger admin'
-  for ((round = 0; round < rounds + 1; ++round)); do
+  for ((round = 0; round < 2 * rounds; ++round)); do
     ((round % 2 == 1)) || measure "status-$size" ctl_json status
     # shellcheck disable=SC2086 # one name for each host
     measure "ansible-$size" run_ansible '-o ControlMaster=no' ansible all -i "$(printf 'host-%s,' $hosts)" -m command -a "$1"
