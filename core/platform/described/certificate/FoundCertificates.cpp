@@ -81,7 +81,8 @@ Async<std::vector<Answer>> answersTo(Hosts& hosts, const NodeId& node,
     const QByteArray marker = ssh::newMarker();
     QByteArray script = nodeScript("certificates.sh") + "\nexec 3>&1; :";
     for (qsizetype at = 0; at < commands.size(); ++at) {
-        script += answerStage(marker, QByteArray::number(at), QString::fromUtf8(commands[at]));
+        script +=
+            " | " + answerStage(marker, QByteArray::number(at), QString::fromUtf8(commands[at]));
     }
     return andThen(
         hosts.run(node, script, kRequestTimeout, stop, {QString::fromUtf8(commands.join("; "))}),

@@ -107,7 +107,7 @@ QJsonObject Answer::toJson() const
 
 QByteArray answerStage(const QByteArray& marker, const QByteArray& name, const QString& script)
 {
-    return " | q_answer " + marker + ' ' + name + ' ' + shellQuote(script) + " | q_errors";
+    return "q_answer " + marker + ' ' + name + ' ' + shellQuote(script) + " | q_errors";
 }
 
 PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)

@@ -36,7 +36,7 @@ struct PollOutput {
     QString packageVersion{}; ///< as in kPackageVersionFact
 };
 
-/// Continues a pipeline of answers.
+/// One stage of a pipeline of answers.
 [[nodiscard]] QByteArray answerStage(const QByteArray& marker, const QByteArray& name,
                                      const QString& script);
 /// Splits the output of q_answer and q_facts (resources/node/session.sh).

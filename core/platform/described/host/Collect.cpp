@@ -32,19 +32,19 @@ Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& qu
 {
     const QByteArray marker = ssh::newMarker();
     QStringList commands{QStringLiteral("q_facts")}; // without the marker, which differs each time
-    QByteArray stages;
+    QByteArrayList stages;
     std::map<QString, QStringList> shared; // by the answer whose script prints them
     for (const auto& [name, answer] : questions) {
         if (const auto source = systems::sourceOf(answer)) {
             shared[*source].append(name);
         } else if (!answer.isRequest) {
             commands.append(systems::unlinked(answer.text).first.trimmed());
-            stages += answerStage(marker, name.toLatin1(), answer.text);
+            stages.append(answerStage(marker, name.toLatin1(), answer.text));
         }
     }
     // The first stage has no predecessor to wait for, because a request's input is empty.
     QByteArray script = "q_facts " + marker + ' ' + shellQuote(hosts.definition()->id)
-                        + "; exec 3>&1\n" + stages.mid(stages.indexOf('|') + 1);
+                        + "; exec 3>&1\n" + stages.join(" | ");
     if (!pulse.isEmpty()) {
         const QByteArray heading = R"(printf '\n%s:%s\n' )" + marker;
         script =
