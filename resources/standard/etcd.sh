@@ -292,29 +292,52 @@ etcd_guess_identity() {
   cert_file=${pair%|*} key_file=${pair#*|}
 }
 
-# Prints certificate=USE|FILE-OR-URL, and |FIELD=VALUE for the further fields of discovery. A member also presents its
-# certificates as a client, to its peers and its own gateway, unless it has separate ones for that.
+# USE FILE-OR-URL [FIELD=VALUE]... Prints it as discovery reads it, unless there is no such certificate.
+etcd_print_certificate() {
+  case $2 in /* | https:*) ;; *) return 0 ;; esac
+  q_line=certificate=$1
+  shift
+  for q_field; do q_line="$q_line|$q_field"; done
+  printf '%s\n' "$q_line"
+}
+
+# USE PREFIX URLS-OPTION NAMES CA-USE CA-FILE. Prints the certificate with which the member serves clients or peers. It
+# also presents that as a client, to its own gateway or its peers, unless it has a separate one for that.
+etcd_served_certificate() {
+  etcd_lookup_tls_url "$3"
+  url=$value
+  etcd_lookup_file "$2client-cert-file"
+  usages=server
+  [ -n "$value" ] || usages=server${6:+,client}
+  etcd_lookup_file "$2key-file"
+  key=$value
+  etcd_lookup_file "$2cert-file"
+  etcd_print_certificate "$1" "$url"
+  etcd_print_certificate "$1" "$value" "key=$key" "served=$url" "names=$4" "trusted-by=$5" "usages=$usages"
+}
+
+# USE PREFIX CA-USE. Prints the separate certificate that the member presents as a client.
+etcd_presented_certificate() {
+  etcd_lookup_file "$2client-key-file"
+  key=$value
+  etcd_lookup_file "$2client-cert-file"
+  etcd_print_certificate "$1" "$value" "key=$key" "trusted-by=$3" usages=client
+}
+
+# Prints certificate=USE|FILE-OR-URL, and |FIELD=VALUE for the further fields of discovery.
 etcd_certificates() {
-  etcd_lookup_tls_url listen-client-urls && clients=$value
-  etcd_lookup_tls_url listen-peer-urls && peers=$value
-  etcd_lookup_file client-cert-file && gateway=$value
-  etcd_lookup_file peer-client-cert-file && caller=$value
-  etcd_lookup_file peer-trusted-ca-file && peer_ca=$value
-  etcd_lookup_file key-file && server="key=$value|served=$clients"
-  etcd_lookup advertise-client-urls && server="$server|names=$value,$endpoint|trusted-by=CA|usages=server"
-  etcd_lookup_file peer-key-file && peer="key=$value|served=$peers"
-  etcd_lookup initial-advertise-peer-urls && peer="$peer|names=$value|trusted-by=peer CA|usages=server"
-  [ -n "$gateway" ] || server=$server${trusted:+,client}
-  [ -n "$caller" ] || peer=$peer${peer_ca:+,client}
-  etcd_lookup_file cert-file && server="$value|$server"
-  etcd_lookup_file peer-cert-file && peer="$value|$peer"
-  etcd_lookup_file peer-client-key-file && caller="$caller|key=$value"
-  etcd_lookup_file client-key-file && gateway="$gateway|key=$value"
-  for entry in "server|$clients" "server|$server" "CA|$trusted" "CA|${ca_file#"$served"}" "peer|$peers" "peer|$peer" \
-    "peer|$caller|trusted-by=peer CA|usages=client" "peer CA|$peer_ca" "client|$gateway|trusted-by=CA|usages=client" \
-    "client|${cert_file:-}|key=${key_file:-${cert_file:-}}|trusted-by=CA|usages=client"; do
-    case $entry in *'|/'* | *'|https:'*) printf 'certificate=%s\n' "$entry" ;; esac
-  done
+  etcd_lookup advertise-client-urls
+  etcd_served_certificate server '' listen-client-urls "$value,$endpoint" CA "$trusted"
+  etcd_print_certificate CA "$trusted"
+  etcd_print_certificate CA "${ca_file#"$served"}"
+  etcd_lookup_file peer-trusted-ca-file
+  peer_ca=$value
+  etcd_lookup initial-advertise-peer-urls
+  etcd_served_certificate peer peer- listen-peer-urls "$value" 'peer CA' "$peer_ca"
+  etcd_presented_certificate peer peer- 'peer CA'
+  etcd_print_certificate 'peer CA' "$peer_ca"
+  etcd_presented_certificate client '' CA
+  etcd_print_certificate client "${cert_file:-}" "key=${key_file:-${cert_file:-}}" trusted-by=CA usages=client
 }
 
 # Like a snapshot, this needs the role root if user authentication is on.
