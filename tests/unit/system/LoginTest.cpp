@@ -152,6 +152,31 @@ TEST_F(Logins, PollsShareOneConnection)
     EXPECT_EQ(read("a/logins"), "login\n");
 }
 
+TEST_F(Logins, BashFetchesALongRequestWithHeadAndReadsItItselfIfHeadFails)
+{
+    const QByteArray umlauts = QByteArray("\xc3\xa4").repeated(3000); // two bytes each
+    const QByteArray yaml =
+        definitionText({}, "{ready: (.a.text | length == 3000), version: \"1.0\"}",
+                       "a: {run: 'printf " + umlauts + "'}");
+    write("remote/sh", "#!/bin/bash\nexec bash --posix \"$@\"\n");
+    for (const QByteArray& onRequest : QByteArrayList{":", "exit 1"}) {
+        write("a/taken", "");
+        write("remote/head",
+              "#!/bin/bash\nif [ \"$1\" = -c ] && [ \"$2\" -gt 6000 ] && [ \"$2\" -lt 60000 ]; "
+              "then echo $2 >>$HOST/taken; "
+                  + onRequest + "; fi\nexec /usr/bin/head \"$@\"\n");
+        for (const char* program : {"remote/sh", "remote/head"}) {
+            QFile::setPermissions(path(program),
+                                  QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+        }
+        const auto platform = open(yaml);
+        for (int poll = 0; poll < 2; ++poll) {
+            EXPECT_EQ(waitFor(platform->observe(a, {})).value().self.state, NodeState::Ready);
+        }
+        EXPECT_GE(read("a/taken").count('\n'), 2) << onRequest.toStdString();
+    }
+}
+
 TEST_F(Logins, APasswordIsAskedAgainOnlyIfItWasRejected)
 {
     write("a/prompt", "admin@a's password: ");
