@@ -31,7 +31,6 @@ expect_valid_metrics() {
 case_galera() {
   local first
   start_lab 3 galera
-  refused cannot-write monitor --metrics absent/quorate.prom
   start_monitor --metrics "$folder/quorate.prom"
   await "the monitor" has_said driver.log 'Watching 0 clusters'
   connect galera --name 'shop "eu"'

@@ -44,19 +44,23 @@ void recordUsage(Session& session)
     usage.keepRecording();
 }
 
-/// Only the first failure ends the monitor: it is likely to be a wrong path.
-Result<void> keepWritingMetrics(Session& session)
+/// A failure is reported once, and never ends the monitor, because alerts matter more than metrics.
+void keepWritingMetrics(Session& session)
 {
     auto* file =
         new MetricsFile(session.services(), session.arguments().value("--metrics"), &session);
-    QObject::connect(&session.services().watchLock(), &service::WatchLock::tried, file,
-                     [file, hasFailed = false]() mutable {
-                         const Result<void> written = file->write();
-                         if (!std::exchange(hasFailed, !written) && !written) {
-                             reportError(written.error());
-                         }
-                     });
-    return file->write();
+    auto write = [file, hasFailed = false]() mutable {
+        const Result<void> written = file->write();
+        const bool hadFailed = std::exchange(hasFailed, !written);
+        if (hasFailed && !hadFailed) {
+            reportError(written.error());
+            printError(Text::tr("The monitor goes on without metrics, and keeps trying."));
+        } else if (hadFailed && !hasFailed) {
+            printError(Text::tr("The metrics are being written again."));
+        }
+    };
+    write();
+    QObject::connect(&session.services().watchLock(), &service::WatchLock::tried, file, write);
 }
 
 void monitor(Session& session)
@@ -73,12 +77,12 @@ void monitor(Session& session)
     if (session.arguments().has("--alert-updates")) {
         alerts.reportUpdates();
     }
-    const auto started = setUpAlerts(session, alerts).and_then([&session] {
-        return session.arguments().has("--metrics") ? keepWritingMetrics(session) : Result<void>();
-    });
-    if (!started) {
+    if (const auto started = setUpAlerts(session, alerts); !started) {
         session.endWith(started.error());
         return;
+    }
+    if (session.arguments().has("--metrics")) {
+        keepWritingMetrics(session);
     }
     QObject::connect(&alerts, &service::Alerts::reported, &session,
                      std::bind_front(printAlert, std::ref(session)));
