@@ -259,10 +259,12 @@ public:
             }
             const TimePoint askedSince = std::max(heard.value_or(TimePoint{}), clock.awakeSince());
             if (clock.now() - askedSince > kSilenceMax) {
-                Need& need = add(Need::Kind::Quorum, QStringLiteral("silent"),
-                                 Text::tr("No node can be reached"),
-                                 Text::tr("The cluster may be down, or this computer may have lost "
-                                          "its connection to it"));
+                Need& need =
+                    add(Need::Kind::Quorum, QStringLiteral("silent"),
+                        Text::tr("No node can be reached"),
+                        Text::sentences({Text::tr("The cluster may be down, or this "
+                                                  "computer may have lost its connection to it"),
+                                         why}));
                 need.since = heard;
                 need.action = Text::tr("Show nodes");
                 need.target = QStringLiteral("nodes");

@@ -3,6 +3,7 @@
 
 #include "core/domain/ClusterTraits.h"
 #include "core/quorum/Standing.h"
+#include "core/service/cluster/Environments.h"
 
 namespace quorate::service {
 namespace {
@@ -30,6 +31,15 @@ Need needFor(const ClusterStatus& status, const NodeId& node)
     return need;
 }
 
+/// Whether a node of a production cluster rejects the sign-in or is not trusted, while others
+/// respond. If none responds, the cluster as a whole has a need.
+bool isLockedOut(const ClusterStatus& status, const NodeRecord& node)
+{
+    return status.connection == ConnectionState::Partly && node.error
+           && (node.error->kind == ErrorKind::Unauthorized || node.error->kind == ErrorKind::Tls)
+           && countsAsProduction(status.identity.environment);
+}
+
 /// One need for all nodes that cannot be queried, because they usually share the cause.
 void addUnknown(const ClusterStatus& status, const Timeline& timeline, TimePoint now,
                 std::vector<Need>& needs)
@@ -37,8 +47,8 @@ void addUnknown(const ClusterStatus& status, const Timeline& timeline, TimePoint
     Need need = needFor(status, {});
     QStringList names;
     for (const NodeRecord& node : status.snapshot->nodes) {
-        const Outage* outage =
-            node.cannotBeAsked() ? timeline.outageOf(status.identity.id, node.id) : nullptr;
+        const bool isHidden = node.cannotBeAsked() || isLockedOut(status, node);
+        const Outage* outage = isHidden ? timeline.outageOf(status.identity.id, node.id) : nullptr;
         if (outage != nullptr && outage->plannedBy.isEmpty() && now - outage->start >= kDownMax) {
             names.append(outage->name);
             need.text = Text::sentences({node.error->message});
@@ -76,13 +86,14 @@ std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timelin
         return needs;
     }
     for (const quorum::VoterVerdict& verdict : assessment.verdicts) {
-        if (const NodeRecord* node = status.snapshot->node(verdict.node);
-            !verdict.isCounted || (node != nullptr && node->cannotBeAsked())) {
+        const NodeRecord* node = status.snapshot->node(verdict.node);
+        if (!verdict.isCounted || (node != nullptr && node->cannotBeAsked())) {
             continue;
         }
         // Unless its peers can say that it is down, silence is all there is to go by.
         const bool isSilent = !traitsOf(status.snapshot->identity).judgesPeers
-                              && verdict.state == quorum::VoterState::Unknown;
+                              && verdict.state == quorum::VoterState::Unknown
+                              && (node == nullptr || !isLockedOut(status, *node));
         const Outage* outage = verdict.state == quorum::VoterState::Down || isSilent
                                    ? timeline.outageOf(status.identity.id, verdict.node)
                                    : nullptr;

@@ -7,6 +7,7 @@
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/KeptPassword.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/service/cluster/Systems.h"
 #include "core/service/connection/NodeChanges.h"
 
 #include <QTimer>
@@ -186,6 +187,7 @@ void ClusterLink::adoptSettings()
     }
     followTrust(stored->file);
     followHosts(stored->file);
+    followAcceptance();
 }
 
 /// Edits the stored profile, not our cached copy: another process may have changed other fields,
@@ -399,6 +401,18 @@ void ClusterLink::followHosts(const ClusterFile& stored)
     known.sshConfig = stored.sshConfig;
     makePolls();
     if (!m_lookingForAccount) {
+        setAccount(Account(m_account));
+    }
+}
+
+/// Another process may have accepted the definition that this connection waits for.
+void ClusterLink::followAcceptance()
+{
+    const bool waits = std::ranges::any_of(m_polls->records(), [](const NodeRecord& node) {
+        return node.error && node.error->code == QLatin1String("system-not-accepted");
+    });
+    if (waits && Systems(m_context).findAccepted(m_profile.file.system.id)) {
+        makePolls();
         setAccount(Account(m_account));
     }
 }

@@ -70,6 +70,7 @@ private:
     [[nodiscard]] bool shouldSearchNodes();
     [[nodiscard]] bool adoptNodes(std::vector<ClusterFileNode> nodes);
     void followHosts(const ClusterFile& stored);
+    void followAcceptance();
     void followTrust(const ClusterFile& stored);
     void learnOwnId();
     void askRightsLater();

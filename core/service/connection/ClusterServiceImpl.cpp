@@ -19,6 +19,8 @@ constexpr Millis kTickUnseen =
     Seconds(2);                     ///< in the background only grace times matter; shown within 3 s
 constexpr Millis kPublishDelay{20}; ///< answers that arrive together are shown together
 constexpr Millis kLeaseInterval = Seconds(10); ///< our own choice; a lease lives 180 s
+/// Longer than a login and a poll may take, unless they wait for a person. Our own choice.
+constexpr Millis kSignInWaitMax = Seconds(60);
 
 /// The connection lists the former hosts until a change of members has ended.
 void explainMembers(quorum::Assessment& assessment, const Text& change)
@@ -47,6 +49,15 @@ void preferReadyOwner(ClusterStatus& status)
         && std::ranges::count_if(nodes, isReadyOwner) == 1) {
         status.assessment.leader = std::ranges::find_if(nodes, isReadyOwner)->id;
     }
+}
+
+Error stuckSignInError()
+{
+    return makeError(
+        ErrorKind::Unauthorized, QStringLiteral("sign-in-waits"),
+        Text::tr("Signing in has been waiting for a prompt or the keychain for over %1")
+            .arg(toDurationText(kSignInWaitMax)),
+        Text::tr("Answer the prompt, or unlock the keychain"));
 }
 
 } // namespace
@@ -208,6 +219,10 @@ void ClusterServiceImpl::publish()
         std::ranges::count_if(m_link.polls()->records(), &NodeRecord::isReachable));
     status->connectionError = worstError();
     status->connection = connectionOf(*status);
+    if (isSignInStuck(*status)) {
+        status->connection = ConnectionState::NeedsPassword;
+        status->connectionError = stuckSignInError();
+    }
     status->user = m_link.profile().user;
     status->readOnly = m_link.profile().readOnly;
     status->practice = m_link.profile().file.practice && status->snapshot->isSandbox();
@@ -258,6 +273,21 @@ ConnectionState ClusterServiceImpl::connectionOf(const ClusterStatus& status) co
     }
     return m_link.polls()->isEveryNodeTried() ? ConnectionState::Disconnected
                                               : ConnectionState::Connecting;
+}
+
+/// A poll has no timeout while it waits for a person, so no error would say that nothing is seen.
+bool ClusterServiceImpl::isSignInStuck(const ClusterStatus& status) const
+{
+    const bool hasFailed =
+        status.nodesReachable == 0 && status.connection != ConnectionState::Connecting;
+    if (hasFailed || !(m_link.isLookingForAccount() || m_link.platform().isSigningIn())) {
+        return false;
+    }
+    TimePoint heard = std::max(m_openedAt, m_context.clock->awakeSince());
+    for (const NodeRecord& node : m_link.polls()->records()) {
+        heard = node.last ? std::max(heard, node.heardAt()) : heard;
+    }
+    return status.assessedAt - heard > kSignInWaitMax;
 }
 
 std::optional<Error> ClusterServiceImpl::worstError() const

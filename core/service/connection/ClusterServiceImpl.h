@@ -101,10 +101,12 @@ private:
     void readLease();
     [[nodiscard]] SnapshotPtr makeSnapshot(TimePoint now) const;
     [[nodiscard]] ConnectionState connectionOf(const ClusterStatus& status) const;
+    [[nodiscard]] bool isSignInStuck(const ClusterStatus& status) const;
     [[nodiscard]] std::optional<Error> worstError() const;
     void keepHistory(const ClusterStatus& status);
 
     Context& m_context;
+    TimePoint m_openedAt = m_context.clock->now();
     StatusPtr m_status;
     std::optional<platform::Lease> m_lease;
     HistoryKeeper m_history;

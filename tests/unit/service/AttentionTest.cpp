@@ -122,5 +122,33 @@ TEST(CannotAsk, IsUnknownInTheHistoryAndTheAlerts)
     EXPECT_TRUE(isAlert(needs.front()));
 }
 
+TEST(LockedOut, OfOneNodeIsAnAlertWithItsCauseInProductionOnly)
+{
+    for (const ErrorKind kind : {ErrorKind::Unauthorized, ErrorKind::Tls}) {
+        ManualClock clock{fixtures::sceneTime()};
+        ClusterStatus status = fixtures::gatewayProd();
+        fixtures::FixtureRegistry clusters{{status}};
+        const fixtures::FixtureRunService runs;
+        const Timeline timeline(clusters, runs, clock, {});
+        auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+        snapshot->nodes.back().error = makeError(kind, text("any"), text("The key has changed"));
+        status.snapshot = snapshot;
+        status.assessment = quorum::assess(*snapshot, clock.now());
+        status.connection = ConnectionState::Partly;
+        clusters.at(0).setStatus(status);
+        EXPECT_THAT(nodeNeeds(status, timeline, clock.now()), testing::IsEmpty());
+        for (int polls = 0; polls < 40; ++polls) {
+            clock.advance(Seconds(2));
+            clusters.at(0).setStatus(status);
+        }
+        const std::vector<Need> needs = nodeNeeds(status, timeline, clock.now());
+        ASSERT_EQ(needs.size(), 1U);
+        EXPECT_EQ(needs.front().kind, Need::Kind::Access);
+        EXPECT_EQ(needs.front().text.english(), text("The key has changed."));
+        status.identity.environment = Environment::Test;
+        EXPECT_THAT(nodeNeeds(status, timeline, clock.now()), testing::IsEmpty());
+    }
+}
+
 } // namespace
 } // namespace quorate::service

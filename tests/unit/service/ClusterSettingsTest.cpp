@@ -97,6 +97,19 @@ TEST_F(ClusterSettings, TheChosenNamespaceOutlivesRestartAndReconnection)
     EXPECT_EQ(place(), text("ops"));
 }
 
+TEST_F(ClusterSettings, APromptThatNobodyAnswersIsNotShownAsConnected)
+{
+    world.now = clock->now();
+    ASSERT_TRUE(connect(request()));
+    EXPECT_EQ(test::waitFor(cluster().refresh()).value()->connection, ConnectionState::Connected);
+    world.isPrompting = true;
+    static_cast<void>(cluster().refresh());
+    clock->advance(Seconds(61));
+    test::waitUntil(
+        [this] { return cluster().status()->connection == ConnectionState::NeedsPassword; });
+    EXPECT_EQ(cluster().status()->connectionError.value_or(Error{}).code, text("sign-in-waits"));
+}
+
 /// A control plane that was replaced behind the same address.
 TEST_F(ClusterSettings, NodesThatTookThePlaceOfTheKnownOnesAreFoundAndKept)
 {

@@ -23,7 +23,9 @@ inline platform::Lease leaseOf(const QString& owner)
 struct LeaseWorld {
     std::map<QString, platform::Lease> leases;
     std::set<QString> forbidden;
+    TimePoint now{}; ///< of the observations
     bool silent = false;
+    bool isPrompting = false;    ///< polls wait for a person
     std::set<QString> stoppable; ///< acts
     std::set<NodeId> gone;
     std::vector<ClusterFileNode> found; ///< by a search
@@ -54,13 +56,18 @@ public:
     {
         return capabilities().canStop(act) ? m_held.future() : refuse<OperationId>();
     }
+    bool isSigningIn() const override { return m_world.isPrompting; }
     Async<Observation> observe(NodeId node, std::stop_token) override
     {
+        if (m_world.isPrompting) {
+            return m_unanswered.future();
+        }
         if (m_world.silent || m_world.gone.contains(node)) {
             return refuse<Observation>();
         }
         Observation seen;
         seen.node = node;
+        seen.observedAt = m_world.now;
         seen.self.name = node.value;
         seen.self.voter = true;
         seen.self.state = NodeState::Ready;
@@ -99,6 +106,7 @@ private:
     LeaseWorld& m_world;
     QString m_nameSpace;
     Resolver<OperationId> m_held; ///< of what can be stopped
+    Resolver<Observation> m_unanswered;
 };
 
 /// A keychain: what is written outlives the process.

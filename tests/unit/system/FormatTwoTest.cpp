@@ -175,6 +175,19 @@ TEST_F(FormatTwo, ADeclinedSecretIsNotAskedForAtEveryPoll)
     EXPECT_EQ(prompts.size(), 1U);
 }
 
+TEST_F(FormatTwo, ASecretThatNobodyEntersIsNamedWithTheFaultOfTheKeychain)
+{
+    opening.findSecret = [](const QString&) {
+        return ready<ssh::SecretPtr>(
+            fail(ErrorKind::Storage, u"keychain-locked"_qs, u"The keychain is locked"_qs));
+    };
+    const auto platform = open(with("settings: [{id: password, secret: true, env: DB_PWD}]"));
+    const Error error = test::waitFor(platform->observe(a, {})).error();
+    EXPECT_EQ(error.kind, ErrorKind::Unauthorized);
+    EXPECT_TRUE(error.message.english().contains(u"\"password\""));
+    EXPECT_TRUE(error.message.english().contains(u"The keychain is locked"));
+}
+
 TEST_F(FormatTwo, AnActionRunsOnAnotherHostWithoutTheNodesSecrets)
 {
     QDir().mkpath(path("lb"));

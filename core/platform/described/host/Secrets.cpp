@@ -15,6 +15,17 @@ bool isNeededByPolls(const systems::Definition& definition, const systems::Setti
            || std::ranges::any_of(definition.discover.answers, uses);
 }
 
+/// Nobody typed the secret, so the error says which one is missing, and why the keychain had none.
+Error missingSecretError(const systems::Setting& setting, const Result<ssh::SecretPtr>& found,
+                         Error declined)
+{
+    const bool hasKeychainFailed = !found && found.error().kind == ErrorKind::Storage;
+    declined.message = Text::sentences(
+        {Text::tr("The secret \"%1\" is needed, and was not entered").arg(setting.id),
+         hasKeychainFailed ? found.error().message : Text()});
+    return declined;
+}
+
 } // namespace
 
 Async<ssh::SecretPtr> Secrets::value(const systems::Setting& setting)
@@ -38,8 +49,10 @@ Async<ssh::SecretPtr> Secrets::value(const systems::Setting& setting)
                 } else { // a prompt without a host is Quorate's own
                     deliver(m_hosts.around().prompter(
                                 {.text = Text::layout("%1 (%2):").arg(setting.title, setting.id)}),
-                            this, [this, id = setting.id](const Result<ssh::SecretPtr>& typed) {
-                                settle(id, typed);
+                            this, [this, setting, found](const Result<ssh::SecretPtr>& typed) {
+                                settle(setting.id, typed.map_error([&](const Error& declined) {
+                                    return missingSecretError(setting, found, declined);
+                                }));
                             });
                 }
             });
