@@ -40,6 +40,20 @@ bool isLockedOut(const ClusterStatus& status, const NodeRecord& node)
            && countsAsProduction(status.identity.environment);
 }
 
+std::optional<TimePoint> hiddenSince(const ClusterStatus& status, const Timeline& timeline,
+                                     const NodeRecord& node)
+{
+    if (isLockedOut(status, node)) { // it has no outage while its peers see it
+        return node.failingSince;
+    }
+    const Outage* outage =
+        node.cannotBeAsked() ? timeline.outageOf(status.identity.id, node.id) : nullptr;
+    if (outage == nullptr || !outage->plannedBy.isEmpty()) {
+        return std::nullopt;
+    }
+    return outage->start;
+}
+
 /// One need for all nodes that cannot be queried, because they usually share the cause.
 void addUnknown(const ClusterStatus& status, const Timeline& timeline, TimePoint now,
                 std::vector<Need>& needs)
@@ -47,12 +61,11 @@ void addUnknown(const ClusterStatus& status, const Timeline& timeline, TimePoint
     Need need = needFor(status, {});
     QStringList names;
     for (const NodeRecord& node : status.snapshot->nodes) {
-        const bool isHidden = node.cannotBeAsked() || isLockedOut(status, node);
-        const Outage* outage = isHidden ? timeline.outageOf(status.identity.id, node.id) : nullptr;
-        if (outage != nullptr && outage->plannedBy.isEmpty() && now - outage->start >= kDownMax) {
-            names.append(outage->name);
+        if (const auto since = hiddenSince(status, timeline, node);
+            since && now - *since >= kDownMax) {
+            names.append(node.name);
             need.text = Text::sentences({node.error->message});
-            need.since = outage->start;
+            need.since = since;
         }
     }
     if (!names.isEmpty()) {

@@ -132,6 +132,7 @@ TEST(LockedOut, OfOneNodeIsAnAlertWithItsCauseInProductionOnly)
         const Timeline timeline(clusters, runs, clock, {});
         auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
         snapshot->nodes.back().error = makeError(kind, text("any"), text("The key has changed"));
+        snapshot->nodes.back().failingSince = clock.now();
         status.snapshot = snapshot;
         status.assessment = quorum::assess(*snapshot, clock.now());
         status.connection = ConnectionState::Partly;
