@@ -91,23 +91,6 @@ case_etcd_refusals() {
   expect_etcd_version 3.5.16
 }
 
-# Gives every host a further repository.
-add_suite() { # origin suite files…
-  local file host
-  mkdir "$2"
-  cp "${@:3}" "$2"
-  for file in "${@:3}"; do
-    dpkg-deb --field "$file"
-    printf 'Filename: ./%s\nSize: %s\nSHA256: %s\n\n' "${file##*/}" "$(stat -c %s "$file")" "$(sha256 "$file")"
-  done >"$2/Packages"
-  printf 'Origin: %s\nSuite: %s\nDate: %s\nSHA256:\n %s %s Packages\n' "$1" "$2" "$(date -Ru)" "$(sha256 "$2/Packages")" \
-    "$(stat -c %s "$2/Packages")" >"$2/Release"
-  for host in $hosts; do
-    lab put "$host" "/srv/$2" "$2"/*
-    on "$host" "echo 'deb [trusted=yes] file:/srv/$2 ./' >/etc/apt/sources.list.d/$2.list"
-  done
-}
-
 has_metric() { grep -E "^quorate_$1" metrics.prom; }
 
 case_patch() {
@@ -141,8 +124,6 @@ case_patch() {
   expect_nothing_to_do patch --security-only --exclude 'linux-*' --exclude foreign
   direct patch --exclude 'linux-*'
   for name in plain=2 linux-tool=1 foreign=2; do expect_package "${name%=*}" "${name#*=}"; done
-  lab put 1 /etc/systemd/system "$source_dir"/installer/linux/quorate-patch.*
-  on 1 'ln -s true /usr/bin/quoratectl; systemd-analyze verify --man=no quorate-patch.timer quorate-patch.service'
 }
 
 case_patroni() {

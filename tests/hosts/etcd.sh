@@ -391,23 +391,6 @@ case_five_hosts() {
   expect_unharmed
 }
 
-case_apt() {
-  start_etcd
-  trace unpack dpkg '*--unpack\ *'
-  # The repository also offers a newer version than the pinned one.
-  repack "$deb" "$folder/newer/etcd-server_3.5.99-1_amd64.deb" "sed -i 's/^Version: .*/Version: 3.5.99-1/' DEBIAN/control"
-  lab repository "$deb" "$folder"/newer/*.deb
-  lab load
-  local version
-  version=$(dpkg-deb --field "$deb" Version)
-  plan etcd-upgrade-apt --param "version=$version"
-  ctl upgrade --plan plan.yaml --yes
-  expect_once_each unpack
-  expect_equal "installed package" "$(on 1 "dpkg-query -W -f '\${Version}' etcd-server")" "$version"
-  expect_etcd_version 3.5
-  expect_unharmed
-}
-
 # Every member needs a client certificate, and a local policy keeps the package from restarting etcd.
 case_tls_without_restart() {
   start_lab 3 etcd

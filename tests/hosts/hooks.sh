@@ -19,23 +19,23 @@ take_events() { on "$1" 'touch /var/log/trace; cut -d " " -f 2 /var/log/trace; r
 restart_node() { with_stabilisation ctl node restart host-1 --yes "$@"; }
 
 case_order_and_failures() {
-  start_lab 3 etcd
-  trace restart systemctl 'restart*etcd'
+  start_idle_service
+  trace restart systemctl 'restart*app'
   trace reboot systemctl reboot
   cat >./1 <<'HOOK'
 #!/bin/sh
 moment=${0%-node.d/*}
 event=${moment##*/}${0##*/}
 echo "$(date +%s.%N) $event $QUORATE_NODE" >>/var/log/trace
-echo "$QUORATE_CLUSTER $QUORATE_ACTION $(id -u) $(systemctl is-active etcd)" >/var/log/hook
+echo "$QUORATE_CLUSTER $QUORATE_ACTION $(id -u) $(systemctl is-active app)" >/var/log/hook
 [ ! -e "/run/fail-$event" ] || { echo "The balancer refuses."; exit 7; }
 HOOK
   cp 1 2
   add_hook 1
   add_hook 2
   on 3 "rm -r $hooks/before-node.d"
-  connect etcd --name "it's \$HOME"
-  plan etcd-restart
+  connect_idle_service --name "it's \$HOME"
+  plan service-restart
   expect_output 'hook before-node.d/2: on host-[12] and host-[12]'
   ctl upgrade --plan plan.yaml --yes
   for host in 1 2; do expect_equal "host-$host" "$(take_events "$host")" 'before1 before2 restart after1 after2'; done

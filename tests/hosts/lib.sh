@@ -161,6 +161,23 @@ update_of() { # package version
   echo "$folder/$1_$2.deb"
 }
 
+# Gives every host a further repository.
+add_suite() { # origin suite files…
+  local file host
+  mkdir "$2"
+  cp "${@:3}" "$2"
+  for file in "${@:3}"; do
+    dpkg-deb --field "$file"
+    printf 'Filename: ./%s\nSize: %s\nSHA256: %s\n\n' "${file##*/}" "$(stat -c %s "$file")" "$(sha256 "$file")"
+  done >"$2/Packages"
+  printf 'Origin: %s\nSuite: %s\nDate: %s\nSHA256:\n %s %s Packages\n' "$1" "$2" "$(date -Ru)" "$(sha256 "$2/Packages")" \
+    "$(stat -c %s "$2/Packages")" >"$2/Release"
+  for host in $hosts; do
+    lab put "$host" "/srv/$2" "$2"/*
+    on "$host" "echo 'deb [trusted=yes] file:/srv/$2 ./' >/etc/apt/sources.list.d/$2.list"
+  done
+}
+
 # Copies a deb file, after running a script in its unpacked tree.
 repack() { # source target script
   local tree
@@ -282,6 +299,16 @@ connect() { # system [options…]
   ctl connect --system "$1" --ssh-config "$folder/lab/ssh_config" --environment test "${@:2}" $(printf 'host-%s ' $hosts)
   await_healthy
 }
+
+# Three hosts with the unit `app`, which does nothing. It is the cheapest cluster for a case that needs no database.
+start_idle_service() {
+  start_lab 3
+  on_each "$hosts" 'printf "%s\n" "[Service]" "ExecStart=/bin/sleep infinity" "[Install]" WantedBy=multi-user.target \
+    >/etc/systemd/system/app.service
+    systemctl -q enable --now app'
+}
+connect_idle_service() { connect service --setting unit=app --setting health=true --setting min-up=2 "$@"; }
+
 colleague() { home=$folder/colleague "$@"; }
 stage() { ctl package stage "$1" --sha256 "$(sha256 "$1")" "${@:2}"; }
 with_stabilisation() { "$@" --param stabilisation="$stabilisation"; } # command…

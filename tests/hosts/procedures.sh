@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The rolling restart and the operating system update of every shipped system, and the reboot of a leader.
+# The operating system update of the shipped systems, and the reboot of a leader. everyday.sh restarts etcd and Patroni.
 source "$(dirname "$0")/lib.sh"
 
 start_cluster() { # system hosts most-down
@@ -61,7 +61,6 @@ patch_os() { # package
 
 case_etcd() {
   start_cluster etcd 3 1
-  part rolling_restart etcd
   part reboot_leader
   part patch_os etcd-server
 }
@@ -75,7 +74,6 @@ case_keepalived() {
 # A switchover restarts the old primary, and may restart a replica at the same time.
 case_patroni() {
   start_cluster patroni 3 2
-  part rolling_restart patroni
   part reboot_leader
   part patch_os patroni
 }

@@ -6,14 +6,22 @@ source "$(dirname "$0")/lib.sh"
 other_runs() { colleague status_json | jq -r '[.otherRuns[].record.state] | join(" ")'; }
 is_silent() { [[ $(other_runs) == silent ]]; }
 
+connect_with_backups() {
+  cat >>"$(copy_definition service)/system.yaml" <<'YAML'
+actions:
+  take-backup: {run: 'echo data >"$backup"', check: 'test -s "$backup"', backup: data, takes-node-away: false}
+YAML
+  connect_idle_service --accept-system
+}
+
 case_colleague() {
   local run first follower
-  start_lab 3 etcd
-  trace restart systemctl 'restart*\ etcd'
+  start_idle_service
+  trace restart systemctl 'restart*\ app'
   on_each "$hosts" "echo 'case \$1 in restart) ! cat /run/fail 2>/dev/null || exit 7 ;; esac' >>/opt/traced/systemctl.rules"
-  connect etcd
-  colleague connect etcd
-  plan etcd-restart
+  connect_with_backups
+  colleague connect_with_backups
+  plan service-restart
 
   note "a run that is moving"
   hold restart
@@ -62,7 +70,7 @@ case_colleague() {
   expect_equal "runs after its owner has looked" "$(other_runs)" ''
 
   note "a coordinator that is gone"
-  plan etcd-restart
+  plan service-restart
   hold restart
   ctl_start upgrade --plan plan.yaml --yes
   await_event restart 5

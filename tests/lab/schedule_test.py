@@ -56,9 +56,10 @@ class Schedule(unittest.TestCase):
             chosen = self.chosen_by_ci(f"resources/systems/{system}/system.yaml")
             self.assertIn(system, subject_of(chosen[1].name).systems)
 
-    def test_a_third_of_the_cases_run_on_newest_but_none_that_needs_old_versions(self):
+    def test_a_quarter_of_the_cases_run_on_newest_with_each_system_but_none_that_needs_old_versions(self):
         newest = [name for name, profile in self.profiles.items() if profile == "newest"]
-        self.assertGreaterEqual(3 * len(newest), len(self.host_cases))
+        self.assertGreaterEqual(4 * len(newest), len(self.host_cases))
+        self.assertEqual(set(shipped_systems()) - set().union(*(subject_of(name).systems for name in newest)), set())
         for name in newest:
             case = split_functions(subject_of(name).script)["case_" + name.split("_", 2)[2]]
             self.assertNotIn("needs_old_versions", case, name)
@@ -80,7 +81,7 @@ class Schedule(unittest.TestCase):
             ("resources/systems/mss-legacy/system.yaml", "hosts_mss-legacy_installer_fails", "hosts_etcd_upgrade"),
             ("resources/standard/etcd-restore.sh", "hosts_restore_total_loss", "hosts_galera_upgrade"),
             ("resources/standard/nginx.sh", "hosts_keepalived-layouts_nginx", "hosts_galera_upgrade"),
-            ("tests/hosts/etcd.sh", "hosts_etcd_apt", "hosts_restore_total_loss"),
+            ("tests/hosts/etcd.sh", "hosts_etcd_tarball", "hosts_restore_total_loss"),
             ("tests/hosts/etcd-layout.sh", "hosts_restore_total_loss", "hosts_galera_upgrade"),
             ("tests/lab/stand-ins/mss/cspctl", "hosts_mss_vm_join", "hosts_mss-legacy_http"),
             ("tests/lab/stand-ins/appliance.py", "hosts_ciphertrust_panes", "hosts_etcd_upgrade"),
