@@ -79,8 +79,10 @@ packages() { "$lab_script" packages "$1"; }
 sha256() { sha256sum <"$1" | cut -c 1-64; }
 
 start_lab() { # hosts [system [arguments…]]
+  local software=${2:-}
+  (($# <= 2)) || software='' # an argument can change what a host installs
   hosts=$(seq "$1")
-  lab up "$1" --owner $$
+  lab up "$1" --owner $$ --for "$software"
   printf '%s\n' "${ssh_options[@]}" >>"$folder/lab/ssh_config"
   [[ -z ${2:-} ]] || lab setup "${@:2}"
   note "the lab is up"

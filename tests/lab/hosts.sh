@@ -11,6 +11,7 @@ source "$here/lib/common.sh"
 source "$here/lib/host-image.sh"
 source "$here/lib/host-machine.sh"
 source "$here/lib/host-systems.sh"
+source "$here/lib/host-saved-disk.sh"
 source "$here/lib/host-hardened.sh"
 source "$here/lib/kubeadm-files.sh"
 source "$here/lib/kubeadm-cluster.sh"
@@ -29,6 +30,7 @@ Preparation (root on Debian 12; the results are cached in $QUORATE_LAB_CACHE, by
 A lab (DIR holds its disks, its SSH key and DIR/ssh_config)
   hosts.sh up DIR [N] [--owner PID]   boot host-1 … host-N (default 3) at 10.78.0.11 …; shut down when PID ends
                   [--spare N]      boot N more hosts, which setup, repository and load ignore
+                  [--for SYSTEM]   boot from a saved disk that already has the packages which `setup DIR SYSTEM` installs
   QUORATE_LAB_DISK                 for up: a size such as 1G. The disks are then in memory, can be filled, and are lost at down.
   hosts.sh setup DIR SYSTEM        configure, enable and start etcd, galera, keepalived (2 hosts) or patroni; wait until healthy
   hosts.sh setup DIR kubeadm [NAME]   the same for Kubernetes: three control planes, then workers, as the nodes NAME-1 … (default: host)
@@ -67,7 +69,7 @@ main() {
   case $verb in
     help | -h | --help) usage ;;
     check | build | build-kubeadm | packages | download) "verb_$verb" "$@" ;;
-    up | down | setup | in | run | put | install | old-etcd | harden | repository | off | on | cut | unplug | mend | load | verdict | leader | machine | boot)
+    up | down | setup | in | run | put | install | old-etcd | harden | repository | off | on | cut | unplug | mend | load | verdict | leader | machine | boot | software)
       (($# > 0)) || die "$verb needs the lab's folder"
       dir=$(readlink -m "$1")
       lab=qh-$(printf %s "$dir" | sha256sum | cut -c 1-8)

@@ -83,7 +83,7 @@ verb_boot() { # host
   local place=$dir/host-$1 device
   # A power cut here loses no unsynced write anyway, so the disk is volatile: it ignores fsync.
   rm -rf "$place/work/work/incompat/volatile"
-  mount -t overlay overlay -o "volatile,lowerdir=$root,upperdir=$place/upper,workdir=$place/work" "$place/merged"
+  mount -t overlay overlay -o "volatile,lowerdir=${saved_disk:+$saved_disk:}$root,upperdir=$place/upper,workdir=$place/work" "$place/merged"
   cd "$place/merged" || exit
   mount -t proc proc proc
   mount --bind proc/sys proc/sys
@@ -179,11 +179,12 @@ verb_unplug() { ip -n "$lab" link set "v$1" down; }
 verb_mend() { ip -n "$lab" link set "v$1" master br0 up; }
 
 verb_up() {
-  local count=3 extra=0 owner='' i
+  local count=3 extra=0 owner='' software='' i
   while (($# > 0)); do
     case $1 in
       --owner) owner=$2; shift 2 ;;
       --spare) extra=$2; shift 2 ;;
+      --for) software=$2; shift 2 ;;
       *) count=$1; shift ;;
     esac
   done
@@ -196,6 +197,7 @@ verb_up() {
     remember hosts $((count + extra))
     remember spare "$extra"
     remember profile "$QUORATE_LAB_PROFILE"
+    use_saved_disk "$software"
   fi
   [[ -f $dir/key ]] || ssh-keygen -q -t ed25519 -N '' -C '' -f "$dir/key"
   trap '(($? == 0)) || verb_down' EXIT

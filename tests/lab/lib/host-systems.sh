@@ -32,7 +32,8 @@ CONFIG
 has_cluster_version() { [[ $(lab_get "http://$(host_address "$1"):2379/version") == *'"etcdcluster":"3.'[4-9]* ]]; }
 
 # Gives the hosts Debian 12's etcd on either profile, so that there is a newer one to upgrade to.
-verb_old-etcd() { [[ $profile == debian-12 ]] || on_all_hosts install_stopped etcd-{server,client}/bookworm; }
+verb_old-etcd() { [[ $profile == debian-12 || -n ${saved_disk:-} ]] || on_all_hosts install_software_etcd; }
+install_software_etcd() { install_stopped "$1" etcd-{server,client}/bookworm; } # host
 
 setup_etcd() {
   verb_old-etcd
@@ -144,13 +145,8 @@ setup_patroni() {
   await 240 "a primary with streaming replicas" all_replicas_stream
 }
 
-install_galera_member() { # host cluster-addresses
+install_software_galera() { # host
   local packages=(mariadb-{server,client}{,-core} mariadb-common libmariadb3)
-  if (($1 > load_hosts)); then
-    verb_install "$1" galera-arbitrator-4
-    printf 'GALERA_NODES="%s"\nGALERA_GROUP=lab\n' "$2" | write_file "$1" /etc/default/garb
-    return
-  fi
   verb_run "$1" mkdir -p /etc/mysql/mariadb.conf.d
   printf '[mysqld]\ninnodb_log_file_size=8M\n' | write_file "$1" /etc/mysql/mariadb.conf.d/98-small.cnf
   if [[ $profile == newest ]]; then
@@ -162,6 +158,17 @@ install_galera_member() { # host cluster-addresses
     packages=("${packages[@]/%/=oldest}")
   fi
   install_stopped "$1" "${packages[@]}"
+  verb_run "$1" systemctl -q disable mariadb # a saved disk must not start it before it is configured
+}
+
+install_galera_member() { # host cluster-addresses
+  if (($1 > load_hosts)); then
+    verb_install "$1" galera-arbitrator-4
+    printf 'GALERA_NODES="%s"\nGALERA_GROUP=lab\n' "$2" | write_file "$1" /etc/default/garb
+    return
+  fi
+  [[ -n ${saved_disk:-} ]] || install_software_galera "$1"
+  verb_run "$1" systemctl -q enable mariadb
   write_file "$1" /etc/mysql/mariadb.conf.d/99-cluster.cnf <<CONFIG
 [mysqld]
 bind_address=0.0.0.0
