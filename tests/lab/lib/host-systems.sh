@@ -169,6 +169,7 @@ install_galera_member() { # host cluster-addresses
   fi
   [[ -n ${saved_disk:-} ]] || install_software_galera "$1"
   verb_run "$1" systemctl -q enable mariadb
+  verb_run "$1" systemctl stop mariadb.socket # the boot of a saved disk starts it, and it takes the port
   write_file "$1" /etc/mysql/mariadb.conf.d/99-cluster.cnf <<CONFIG
 [mysqld]
 bind_address=0.0.0.0
