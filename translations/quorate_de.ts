@@ -25960,10 +25960,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         </translation>
     </message>
     <message>
-        <source>Standing by. Another monitor or a window sends the alerts until it ends.</source>
-        <translation>In Bereitschaft. Ein anderer Monitor oder ein Fenster sendet die Alarme, bis er oder es beendet wird.</translation>
-    </message>
-    <message>
         <source>The monitor watches all connected clusters</source>
         <translation>Der Monitor überwacht alle verbundenen Cluster</translation>
     </message>
@@ -27917,6 +27913,70 @@ Weitere Hilfe
     <message>
         <source>Replace the cluster&apos;s data with a backup</source>
         <translation>Die Clusterdaten durch eine Sicherung ersetzen</translation>
+    </message>
+    <message>
+        <source>The command or webhook of a monitor or of quoratectl has not accepted it. The log has the reason.</source>
+        <translation>Der Befehl oder Webhook eines Monitors oder von quoratectl hat ihn nicht angenommen. Der Grund steht im Protokoll.</translation>
+    </message>
+    <message>
+        <source>Alerts were dropped</source>
+        <translation>Alarme wurden verworfen</translation>
+    </message>
+    <message>
+        <source>They could not be delivered. The log names them.</source>
+        <translation>Sie konnten nicht zugestellt werden. Das Protokoll nennt sie.</translation>
+    </message>
+    <message>
+        <source>Alerts are sent, but may be repeated or lost when Quorate exits, because they cannot be stored: %1</source>
+        <translation>Alarme werden gesendet, können sich aber wiederholen oder beim Beenden von Quorate verloren gehen, weil sie nicht gespeichert werden können: %1</translation>
+    </message>
+    <message>
+        <source>An alert was dropped from the outbox: %1</source>
+        <translation>Ein Alarm wurde aus dem Ausgang verworfen: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alerts were dropped</source>
+        <comment>%n alert was dropped</comment>
+        <translation>
+            <numerusform>%n Alarm wurde verworfen</numerusform>
+            <numerusform>%n Alarme wurden verworfen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The outbox was full, or a channel has not accepted them for 30 days. The log names them all. The oldest: %1.</source>
+        <translation>Der Ausgang war voll, oder ein Kanal hat sie 30 Tage lang nicht angenommen. Das Protokoll nennt alle. Die ältesten: %1.</translation>
+    </message>
+    <message>
+        <source>This alert is late. It happened at %1.</source>
+        <translation>Dieser Alarm kommt verspätet. Zeitpunkt des Ereignisses: %1.</translation>
+    </message>
+    <message>
+        <source>This alert is late. It happened at %1, and ended at %2.</source>
+        <translation>Dieser Alarm kommt verspätet. Beginn: %1, Ende: %2.</translation>
+    </message>
+    <message>
+        <source>This message is late. The problem ended at %1.</source>
+        <translation>Diese Meldung kommt verspätet. Ende des Problems: %1.</translation>
+    </message>
+    <message>
+        <source>It has returned since.</source>
+        <translation>Es ist seither wieder aufgetreten.</translation>
+    </message>
+    <message>
+        <source>The stored outbox of alerts is damaged, and is replaced</source>
+        <translation>Der gespeicherte Alarm-Ausgang ist beschädigt und wird ersetzt</translation>
+    </message>
+    <message>
+        <source>Standing by to record events and usage, which another monitor or a window does now. This monitor still sends alerts.</source>
+        <translation>In Bereitschaft, Ereignisse und Nutzung aufzuzeichnen; das tut zurzeit ein anderer Monitor oder ein Fenster. Dieser Monitor sendet trotzdem Alarme.</translation>
+    </message>
+    <message>
+        <source>Work left undone by quoratectl %1</source>
+        <translation>Unerledigte Arbeit von quoratectl %1</translation>
+    </message>
+    <message>
+        <source>The command&apos;s output has the reason</source>
+        <translation>Der Grund steht in der Ausgabe des Befehls</translation>
     </message>
 </context>
 <context>

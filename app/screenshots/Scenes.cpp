@@ -272,8 +272,9 @@ QWidget* alertsDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme)
         return nullptr;
     }
     stage->store = *std::move(store);
-    stage->alerts = std::make_unique<service::Alerts>(
-        stage->attention, *stage->store, *stage->keychain, std::make_shared<SystemClock>());
+    stage->alerts =
+        std::make_unique<service::Alerts>(&stage->attention, *stage->store, stage->folder->path(),
+                                          *stage->keychain, std::make_shared<SystemClock>());
     auto* dialog = new ui::AlertsDialog(stage->context, *stage->alerts, stage->window.get());
     dialog->setAttribute(Qt::WA_DontShowOnScreen);
     dialog->show();

@@ -22,13 +22,18 @@ quorate_library(NAME service
     alert/Attention.cpp
     alert/Attention.h
     alert/CertificateNeeds.cpp
+    alert/Courier.cpp
+    alert/Dispatcher.cpp
     alert/Metrics.cpp
     alert/NodeNeeds.cpp
-    alert/OpenAlerts.cpp
     alert/Outage.cpp
+    alert/Outbox.cpp
+    alert/OutboxJson.cpp
+    alert/OwedMessage.cpp
     alert/PoolWatch.cpp
     alert/PoolWatch.h
     alert/RunAlert.cpp
+    alert/SharedOutbox.cpp
     alert/StoredWebhook.cpp
     alert/Timeline.cpp
     alert/Timeline.h

@@ -16,6 +16,7 @@
 #include "core/service/certificate/CertificateServiceImpl.h"
 #include "core/service/certificate/ExchangeServiceImpl.h"
 #include "core/service/certificate/SigningRequests.h"
+#include "core/service/cluster/Environments.h"
 #include "core/service/cluster/Systems.h"
 #include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/run/ReportGlue.h"
@@ -199,8 +200,8 @@ Attention& Services::attention()
 Alerts& Services::alerts()
 {
     if (!m_parts->alerts) {
-        m_parts->alerts = std::make_unique<Alerts>(attention(), *m_parts->store, *m_parts->secrets,
-                                                   m_parts->clock);
+        m_parts->alerts = std::make_unique<Alerts>(&attention(), *m_parts->store, home(),
+                                                   *m_parts->secrets, m_parts->clock);
         QObject::connect(m_parts->certificates.get(), &CertificateService::reminded,
                          m_parts->alerts.get(), &Alerts::remind);
         QObject::connect(&runs(), &RunService::runDriven, m_parts->alerts.get(), &Alerts::announce);
@@ -209,11 +210,11 @@ Alerts& Services::alerts()
             return m_parts->alerts && m_parts->alerts->reportsUpdates() ? updates().needs(cluster)
                                                                         : std::vector<Need>();
         });
-        if (!watchLock().isHeld()) {
-            parts.alerts->standBy();
-        }
-        QObject::connect(&watchLock(), &WatchLock::takenOver, parts.alerts.get(),
-                         &Alerts::takeOver);
+        parts.alerts->alertOnAccessTo([&parts](const ClusterId& id) {
+            const ClusterService* cluster = parts.registry->service(id);
+            return cluster != nullptr
+                   && countsAsProduction(cluster->status()->identity.environment);
+        });
         QObject::connect(&watchLock(), &WatchLock::tried, parts.alerts.get(), [&parts] {
             parts.alerts->followUp(std::bind_front(&Parts::isOver, &parts));
         });
@@ -223,8 +224,8 @@ Alerts& Services::alerts()
 Alerts& Services::runAlerts()
 {
     if (!m_parts->alerts) {
-        m_parts->alerts =
-            std::make_unique<Alerts>(*m_parts->store, *m_parts->secrets, m_parts->clock);
+        m_parts->alerts = std::make_unique<Alerts>(nullptr, *m_parts->store, home(),
+                                                   *m_parts->secrets, m_parts->clock);
     }
     return *m_parts->alerts;
 }
@@ -261,10 +262,10 @@ UsageRecorder& Services::usage()
         m_parts->usage = std::make_unique<UsageRecorder>(*m_parts->registry, *m_parts->clock);
         UsageRecorder& usage = *m_parts->usage;
         // A command that records once has no lock, and must not take it.
-        if (m_parts->watchLock && !m_parts->watchLock->isHeld()) {
-            usage.setPaused(true);
-            QObject::connect(&watchLock(), &WatchLock::takenOver, &usage,
-                             [&usage] { usage.setPaused(false); });
+        if (const WatchLock* lock = m_parts->watchLock.get()) {
+            usage.setPaused(!lock->isHeld());
+            QObject::connect(lock, &WatchLock::changed, &usage,
+                             [&usage, lock] { usage.setPaused(!lock->isHeld()); });
         }
     }
     return *m_parts->usage;

@@ -8,6 +8,7 @@ quorate_library(NAME store
     OpenActs.cpp
     Profiles.cpp
     Runs.cpp
+    SharedSetting.cpp
     Sql.cpp
     Store.cpp
   LINKS quorate::domain Qt6::Sql)

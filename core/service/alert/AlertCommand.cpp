@@ -34,7 +34,10 @@ QString kindText(const Need& need)
     case Need::Kind::Obligation: return QStringLiteral("left-to-undo");
     case Need::Kind::Other: break;
     }
-    return QStringLiteral("other");
+    if (need.id == kDroppedAlertsId) {
+        return kDroppedAlertsId;
+    }
+    return QLatin1String(isUndoneWork(need) ? "refused" : "other");
 }
 
 /// One run of the command. Deletes itself when the process ends.
@@ -136,6 +139,12 @@ QJsonObject alertFacts(const Alert& alert)
                       {QStringLiteral("title"), need.title.english()},
                       {QStringLiteral("text"), wholeText(need).english()},
                       {QStringLiteral("since"), need.since ? toIso(*need.since) : QString()}};
+    if (!alert.key.isEmpty()) {
+        facts[u"key"] = alert.key;
+    }
+    if (!alert.lateness.isEmpty()) {
+        facts[u"late"] = true;
+    }
     if (alert.resolvedAt) {
         facts[u"resolves"] = kindText(alert.need);
         facts[u"kind"] = QStringLiteral("resolved");

@@ -7,8 +7,8 @@
 
 namespace quorate::service {
 
-/// The fields of an alert: kind, cluster, severity, title, text and since. Its end has the kind
-/// "resolved", and the fields resolved, resolves and resolvedAt.
+/// The fields of an alert: kind, cluster, severity, title, text, since, key and perhaps late. Its
+/// end has the kind "resolved", and the fields resolved, resolves and resolvedAt.
 [[nodiscard]] QJsonObject alertFacts(const Alert& alert);
 /// The alert as passed to a command or a generic webhook: one line of JSON.
 [[nodiscard]] QByteArray toJson(const Alert& alert);

@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/AlertNews.h"
 
+#include "core/quorum/Service.h"
 #include "core/service/alert/PoolWatch.h"
 
-#include <set>
+#include <algorithm>
 
 namespace quorate::service {
 namespace {
 
-/// An unresolved need that returns within this time is the same event.
-constexpr Millis kCalm = std::chrono::minutes(5);
-/// Longer than the time from the first reminder to expiry. A certificate that is gone by then was
-/// replaced.
-constexpr Millis kCertificateKept = std::chrono::hours(60 * 24);
+constexpr Millis kAccessDelay = Seconds(60); ///< docs/limits.md
+constexpr QLatin1String kUndonePart("/undone/");
 
 } // namespace
 
@@ -20,6 +18,17 @@ QString eventOf(const Need& need)
 {
     return need.kind == Need::Kind::Run ? need.id + QLatin1Char('\n') + need.text.english()
                                         : need.id;
+}
+
+QString subjectOfNeed(const Need& need)
+{
+    if (need.id.contains(u"/certificate/")) {
+        return need.id.section(u'/', 0, -2);
+    }
+    if (need.kind == Need::Kind::Updates) { // CLUSTER/updates/COMPONENT/VERSIONS
+        return need.cluster.value + need.id.mid(need.cluster.value.size()).section(u'/', 0, 2);
+    }
+    return need.kind == Need::Kind::Pool ? nearlyFullId(need.id) : eventOf(need);
 }
 
 bool isAlert(const Need& need)
@@ -32,13 +41,35 @@ bool isAlert(const Need& need)
     case Need::Kind::Node:
     case Need::Kind::Certificate:
     case Need::Kind::Updates:
-    case Need::Kind::Pool: return true;
     case Need::Kind::Access:
-        return need.target == QLatin1String("edit-connection"); // a state is unknown
+    case Need::Kind::Pool: return true;
     case Need::Kind::Obligation:
     case Need::Kind::Other: break;
     }
     return false;
+}
+
+Millis alertDelay(const Need& need)
+{
+    // The need about nodes in an unknown state has waited already.
+    const bool asksPerson = need.kind == Need::Kind::Access && need.target != u"edit-connection";
+    return asksPerson ? kAccessDelay : Millis(0);
+}
+
+bool hasEnd(const Need& need)
+{
+    return !need.id.isEmpty() && need.kind != Need::Kind::RunStarted
+           && need.kind != Need::Kind::RunEnded && (isAlert(need) || isUndoneWork(need));
+}
+
+QString undoneWorkId(const QString& cluster, const QString& command)
+{
+    return cluster + kUndonePart + command;
+}
+
+bool isUndoneWork(const Need& need)
+{
+    return need.kind == Need::Kind::Other && need.id.contains(kUndonePart);
 }
 
 Text headOf(const Need& need) { return Text::join({need.clusterName, need.title}, ": "); }
@@ -58,57 +89,43 @@ Need asShown(const Alert& alert)
             Text::tr("The alert was open for %1.")
                 .arg(toDurationText(*alert.resolvedAt - need.since.value_or(*alert.resolvedAt)));
     }
+    if (!alert.lateness.isEmpty()) {
+        need.text = Text::sentences({need.text, alert.lateness});
+    }
     return need;
 }
 
-bool AlertNews::isOver(const Seen& seen, TimePoint now)
+bool hasRecovered(const Need& need, const ClusterStatus& status)
 {
-    return seen.goneAt && (seen.kind == Need::Kind::Run || now - *seen.goneAt > kCalm);
-}
-
-void AlertNews::know(const Need& need) { m_seen[eventOf(need)] = {.kind = need.kind}; }
-
-void AlertNews::forget(const Need& need)
-{
-    m_seen.erase(eventOf(need));
-    m_seen.erase(nearlyFullId(need.id));
-}
-
-std::vector<Need> AlertNews::take(const std::vector<Need>& needs, TimePoint now)
-{
-    std::erase_if(m_seen, [now](const auto& entry) { return isOver(entry.second, now); });
-    std::vector<Need> fresh;
-    std::set<QString> present;
-    for (const Need& need : needs) {
-        if (!isAlert(need)) {
-            continue;
+    const quorum::Assessment& now = status.assessment;
+    const quorum::ClusterState state = overallState(now);
+    const bool serves =
+        state == quorum::ClusterState::Quorate || state == quorum::ClusterState::AtRisk;
+    switch (need.kind) {
+    case Need::Kind::Quorum:
+        if (need.id.endsWith(u"/silent")) {
+            break;
         }
-        const QString event = eventOf(need);
-        present.insert(event);
-        const bool isNew = need.kind == Need::Kind::Certificate ? !m_certificates.contains(need.id)
-                                                                : !m_seen.contains(event);
-        if (need.kind == Need::Kind::Certificate) {
-            m_certificates[need.id] = now;
-        } else {
-            m_seen[event] = {.kind = need.kind};
-        }
-        if (isNew) {
-            fresh.push_back(need);
-        }
-        if (need.kind == Need::Kind::Pool) { // no alert when a full pool drops to nearly full
-            present.insert(nearlyFullId(need.id));
-            m_seen[nearlyFullId(need.id)] = {.kind = need.kind};
-        }
+        return serves && !hasLostQuorum(now)
+               && (need.severity == Severity::Error || now.service.headline.isEmpty());
+    case Need::Kind::Node: {
+        const quorum::VoterVerdict* node =
+            now.verdictOf(NodeId{need.id.mid(need.cluster.value.size()).section(u'/', 2)});
+        return serves && (node == nullptr || node->state == quorum::VoterState::Ready);
     }
-    for (auto& [event, seen] : m_seen) {
-        if (!seen.goneAt && !present.contains(event)) {
-            seen.goneAt = now;
-        }
+    case Need::Kind::Access:
+        return status.nodesReachable > 0
+               && std::ranges::none_of(status.snapshot->nodes, &NodeRecord::cannotBeAsked);
+    case Need::Kind::Other: return false; // only the command's next run ends undone work
+    case Need::Kind::Run:
+    case Need::Kind::Obligation:
+    case Need::Kind::Certificate:
+    case Need::Kind::Updates:
+    case Need::Kind::Pool:
+    case Need::Kind::RunStarted:
+    case Need::Kind::RunEnded: break;
     }
-    std::erase_if(m_certificates, [now, &present](const auto& told) {
-        return !present.contains(told.first) && now - told.second > kCertificateKept;
-    });
-    return fresh;
+    return status.nodesReachable > 0;
 }
 
 } // namespace quorate::service

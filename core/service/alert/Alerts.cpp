@@ -2,40 +2,77 @@
 #include "core/service/alert/Alerts.h"
 
 #include "core/base/Log.h"
-#include "core/base/Retry.h"
 #include "core/certificate/Request.h"
-#include "core/net/HttpClient.h"
-#include "core/service/alert/AlertCommand.h"
+#include "core/os/Os.h"
+#include "core/service/alert/OutboxJson.h"
 #include "core/service/alert/RunAlert.h"
 #include "core/service/alert/Webhook.h"
 #include "core/service/certificate/AddedAuthorities.h"
 
-#include <QCryptographicHash>
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QPointer>
 #include <QProcess>
 #include <QSslConfiguration>
 #include <QTimer>
+#include <QUuid>
 
 #include <algorithm>
 
 namespace quorate::service {
 namespace {
 
-const QString kToldKey = QStringLiteral("alerts/told");
-const QString kStopKey = QStringLiteral("alerts/stop-told");
-const QString kOpenKey = QStringLiteral("alerts/open");
-/// While alerts are open, they are saved this often, and those that are owed are posted again.
-constexpr Millis kFollowUpInterval = std::chrono::minutes(1);
-/// After a longer time in which nobody watched, the same trouble may be a new event.
-constexpr Millis kUnwatchedMax = std::chrono::minutes(5);
-/// The network may be the very thing that has just failed: docs/limits.md.
-constexpr RetryPolicy kWebhookRetry{
-    .attemptsMax = 3, .delayFirst = Seconds(5), .delayMax = Seconds(10)};
 constexpr qsizetype kRoutingKeySize = 32;
+constexpr Millis kKeychainAwaited = Seconds(30);
+constexpr Millis kRetryTick = Seconds(2);
+/// The network may be the very thing that has just failed, so a command stays for three attempts.
+constexpr Millis kRetriesAwaited = Seconds(25);
+/// Longer than one attempt may take.
+constexpr Millis kDeliveryAwaited = Seconds(65);
 
-Result<void> judgeSettings(const AlertSettings& settings)
+QString uniqueAlertId() { return QUuid::createUuid().toString(QUuid::Id128); }
+
+AlertSettings withWebhook(AlertSettings settings, const WebhookSecrets& webhook)
+{
+    settings.webhook = webhook.address;
+    settings.routingKey = webhook.routingKey;
+    return settings;
+}
+
+/// Without the webhook.
+AlertSettings storedSettings(store::Store& store)
+{
+    const auto read = [&store](const char* key, const char* fallback) {
+        return store.setting(QLatin1String(key), QLatin1String(fallback)).value_or(QString());
+    };
+    return {.notification = read("alerts/notification", "yes") == QLatin1String("yes"),
+            .sound = read("alerts/sound", "no") == QLatin1String("yes"),
+            .command = read("alerts/command", ""),
+            .format = webhookFormatFrom(read("alerts/format", "")),
+            .reportsResolved = read("alerts/resolved", "no") == QLatin1String("yes"),
+            .reportsUpdates = read("alerts/updates", "no") == QLatin1String("yes")};
+}
+
+Outbox outboxOfEarlierReleases(store::Store& store)
+{
+    const auto read = [&store](const char* key) {
+        return store.setting(QLatin1String(key), {}).value_or(QString());
+    };
+    return legacyOutbox(read("alerts/open"), read("alerts/told"), read("alerts/stop-told"));
+}
+
+/// It belongs to no cluster.
+Need deliveryNeed(const char* id, const Text& title, const Text& text)
+{
+    return {.id = QLatin1String(id),
+            .clusterName = QStringLiteral("Quorate"),
+            .title = title,
+            .text = Text::sentences({text}),
+            .action = Text::tr("Alert settings…"),
+            .target = QStringLiteral("alerts")};
+}
+
+} // namespace
+
+Result<void> checkAlertSettings(const AlertSettings& settings)
 {
     const QString address =
         StoredWebhook::isAbridged(settings.webhook) ? QString() : settings.webhook;
@@ -61,160 +98,139 @@ Result<void> judgeSettings(const AlertSettings& settings)
     return {};
 }
 
-AlertSettings withWebhook(AlertSettings settings, const WebhookSecrets& webhook)
-{
-    settings.webhook = webhook.address;
-    settings.routingKey = webhook.routingKey;
-    return settings;
-}
-
-/// Without the webhook.
-AlertSettings storedSettings(store::Store& store)
-{
-    const auto read = [&store](const char* key, const char* fallback) {
-        return store.setting(QLatin1String(key), QLatin1String(fallback)).value_or(QString());
-    };
-    return {.notification = read("alerts/notification", "yes") == QLatin1String("yes"),
-            .sound = read("alerts/sound", "no") == QLatin1String("yes"),
-            .command = read("alerts/command", ""),
-            .format = webhookFormatFrom(read("alerts/format", "")),
-            .reportsResolved = read("alerts/resolved", "no") == QLatin1String("yes"),
-            .reportsUpdates = read("alerts/updates", "no") == QLatin1String("yes")};
-}
-
-AlertNews::Told readTold(store::Store& store)
-{
-    AlertNews::Told told;
-    const QJsonObject kept =
-        QJsonDocument::fromJson(store.setting(kToldKey, {}).value_or(QString()).toUtf8()).object();
-    for (auto entry = kept.begin(); entry != kept.end(); ++entry) {
-        if (const auto at = fromIso(entry.value().toString())) {
-            told[entry.key()] = *at;
-        }
-    }
-    return told;
-}
-
-QString toldText(const AlertNews::Told& told)
-{
-    QJsonObject object;
-    for (const auto& [id, at] : told) {
-        object.insert(id, toIso(at));
-    }
-    return QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact));
-}
-
-/// Success, or all errors merged into one.
-Result<bool> joined(const std::vector<Result<bool>>& answers)
-{
-    std::optional<Error> error;
-    for (const Result<bool>& answer : answers) {
-        if (!answer && error) {
-            error->message = Text::join({error->message, answer.error().message}, ". ");
-        } else if (!answer) {
-            error = answer.error();
-        }
-    }
-    return error ? Result<bool>(fail(*std::move(error))) : Result<bool>(true);
-}
-
-} // namespace
-
-Alerts::Alerts(store::Store& store, secret::SecretStore& secrets,
-               std::shared_ptr<const Clock> clock, net::TrustPolicy trust, QObject* parent)
-    : QObject(parent)
+Alerts::Alerts(Attention* attention, store::Store& store, const QString& home,
+               secret::SecretStore& secrets, std::shared_ptr<const Clock> clock,
+               net::TrustPolicy trust)
+    : m_attention(attention)
     , m_store(store)
     , m_clock(std::move(clock))
     , m_trust(std::move(trust))
     , m_settings(storedSettings(store))
     , m_webhook(store, secrets)
-    , m_news(readTold(store))
+    , m_place(home + u'/' + QLatin1String(store::kStoreName), QStringLiteral("alerts/outbox"),
+              *m_clock)
+    , m_dispatcher(uniqueAlertId(), *m_clock, ports(), outboxOfEarlierReleases(store))
+    , m_courier(m_clock)
 {
     // The keychain may be locked by the time of an alert.
     deliver(m_webhook.read(), this, [this](const Result<WebhookSecrets>& found) {
         if (!found) {
-            note(fail(found.error()), Text::tr("Alerts cannot be posted"));
+            noteKeychain(found.error(), Text::tr("Alerts cannot be posted"));
         }
     });
-}
-
-Alerts::Alerts(Attention& attention, store::Store& store, secret::SecretStore& secrets,
-               std::shared_ptr<const Clock> clock, net::TrustPolicy trust, QObject* parent)
-    : Alerts(store, secrets, std::move(clock), std::move(trust), parent)
-{
-    m_attention = &attention;
-    attention.addSource([alerts = QPointer<Alerts>(this)](const ClusterId& cluster) {
-        return alerts && cluster.isEmpty() ? alerts->ownNeeds() : std::vector<Need>();
-    });
-    connect(&attention, &Attention::changed, this, &Alerts::look);
-    takeOver();
-}
-
-void Alerts::takeOver()
-{
-    m_isStandingBy = false;
-    const QJsonObject saved =
-        QJsonDocument::fromJson(m_store.setting(kOpenKey, {}).value_or(QString()).toUtf8())
-            .object();
-    m_open = OpenAlerts(saved[u"alerts"].toArray());
-    m_news = AlertNews(readTold(m_store));
-    if (m_clock->now() - fromIso(saved[u"at"].toString()).value_or(TimePoint{}) < kUnwatchedMax) {
-        for (const Need& need : m_open.needs()) {
-            m_news.know(need);
-        }
+    if (attention == nullptr) {
+        auto* timer = new QTimer(this);
+        connect(timer, &QTimer::timeout, this, [this] {
+            if (m_dispatcher.state().owed > 0 || !m_waiters.empty()) {
+                dispatch([this] { m_dispatcher.tick(); });
+            }
+        });
+        timer->start(kRetryTick);
+        return;
     }
+    attention->addSource([alerts = QPointer<Alerts>(this)](const ClusterId& cluster) {
+        return alerts && cluster.isEmpty() ? alerts->m_shown : std::vector<Need>();
+    });
+    connect(attention, &Attention::changed, this, &Alerts::look);
     // Deferred, so that alerts pending at startup are sent once the GUI is listening.
     QTimer::singleShot(0, this, &Alerts::look);
 }
 
-void Alerts::saveOpen()
+Alerts::~Alerts() { m_dispatcher.leave(); }
+
+Dispatcher::Ports Alerts::ports()
 {
-    m_followedUpAt = m_clock->now();
-    const QJsonObject saved{{QStringLiteral("at"), toIso(m_followedUpAt)},
-                            {QStringLiteral("alerts"), m_open.toJson()}};
-    log::warnIfFailed(m_store.setSetting(
-        kOpenKey, QString::fromUtf8(QJsonDocument(saved).toJson(QJsonDocument::Compact))));
+    return {.place = {.read = [this] { return m_place.read(); },
+                      .replace = std::bind_front(&store::SharedSetting::replace, &m_place)},
+            .send = std::bind_front(&Alerts::attempt, this),
+            .tell =
+                [this](const Alert& alert) {
+                    if (!alert.resolvedAt) {
+                        Q_EMIT wanted(alert.need, settings());
+                    }
+                    Q_EMIT reported(alert);
+                },
+            .warn = std::bind_front(&Alerts::warn, this)};
 }
 
-void Alerts::followUp(const OpenAlerts::IsOver& isOver)
+std::vector<AlertChannel> Alerts::channels() const
 {
-    const TimePoint now = m_clock->now();
-    const std::vector<Need> resolved = m_open.takeResolved(m_attention->needs(), isOver, now);
-    for (const Need& need : resolved) {
-        m_news.forget(need);
+    using Resolutions = AlertChannel::Resolutions;
+    const AlertSettings now = settings();
+    // A released script would page again for a resolution. None of them knows of undone work, and
+    // the variables have no way to ask for resolutions.
+    Resolutions optional = m_unsaved ? Resolutions::OfUndoneWork : Resolutions::None;
+    if (now.reportsResolved || m_reportsResolved) {
+        optional = Resolutions::All;
     }
-    const bool isDue = !m_open.needs().empty() && now - m_followedUpAt >= kFollowUpInterval;
-    if (m_isStandingBy || (resolved.empty() && !isDue)) {
-        return;
+    std::vector<AlertChannel> all;
+    if (!now.command.isEmpty()) {
+        all.push_back({commandChannelId(now.command), optional, !m_unsaved});
     }
-    rereadSettings();
-    AlertSettings channels = settings();
-    if (!channels.reportsResolved && !m_reportsResolved) { // a released script would page again
-        channels.command.clear();
-        if (channels.format == WebhookFormat::Generic) {
-            channels.webhook.clear();
-        }
+    if (!now.webhook.isEmpty()) {
+        all.push_back(
+            {m_unsaved ? webhookChannelId(now.webhook, now.routingKey) : m_webhook.channelId(),
+             now.format == WebhookFormat::Generic ? optional : Resolutions::All, !m_unsaved});
     }
-    for (const Need& need : resolved) {
-        Q_EMIT reported({need, now});
-        report({need, now}, channels);
-    }
-    saveOpen();
-    channels = settings();
-    channels.command.clear();
-    for (const Need& need : m_open.takeOwed()) {
-        report({need}, channels);
-    }
+    return all;
 }
 
-/// Another process may have changed them.
-void Alerts::rereadSettings()
+void Alerts::dispatch(const std::function<void()>& call)
 {
+    // Another process may have changed them.
     m_settings = storedSettings(m_store);
     m_webhook.followStore();
+    if (!m_webhook.known().address.isEmpty()) {
+        m_dispatcher.renameChannel(m_webhook.provisionalId(), m_webhook.channelId());
+    }
+    m_dispatcher.setSender({.channels = channels(),
+                            .isWatcher = m_attention != nullptr,
+                            .reportsUpdates = m_attention != nullptr && reportsUpdates()});
+    call();
+
+    const TimePoint now = m_clock->now();
+    for (const Waiter& waiter : std::exchange(m_waiters, {})) {
+        const bool isBusy =
+            m_dispatcher.isSending()
+            || (m_attention == nullptr && m_dispatcher.retriesBy(waiter.since + kRetriesAwaited));
+        if (isBusy && now - waiter.since < kDeliveryAwaited) {
+            m_waiters.push_back(waiter);
+        } else {
+            waiter.out.resolve(true);
+        }
+    }
+    if (!m_dispatcher.state().isFailing) {
+        m_lastFailure = {};
+    }
+    if (const std::vector<Need> needs = ownNeeds(); m_attention != nullptr && needs != m_shown) {
+        m_shown = needs;
+        m_attention->look();
+    }
 }
 
-Alerts::~Alerts() { m_stop.request_stop(); }
+void Alerts::look() { followUp({}); }
+
+void Alerts::followUp(const Dispatcher::IsOver& isOver)
+{
+    const TimePoint now = m_clock->now();
+    const std::vector<Need> present = m_attention->needs();
+    std::vector<Need> due;
+    std::ranges::copy_if(present, std::back_inserter(due), [&](const Need& need) {
+        const Millis delay = alertDelay(need);
+        if (delay == Millis(0)) {
+            return isAlert(need);
+        }
+        // Nobody could answer while the computer slept.
+        return (!m_isProduction || m_isProduction(need.cluster))
+               && now - std::max(need.since.value_or(now), m_clock->awakeSince()) >= delay;
+    });
+    dispatch([&] { m_dispatcher.observe(present, due, isOver); });
+}
+
+void Alerts::alertOnAccessTo(std::function<bool(const ClusterId&)> isProduction)
+{
+    m_isProduction = std::move(isProduction);
+}
 
 AlertSettings Alerts::settings() const
 {
@@ -223,30 +239,58 @@ AlertSettings Alerts::settings() const
 
 Result<void> Alerts::useSettings(const AlertSettings& settings)
 {
-    return judgeSettings(settings).map([&] { m_unsaved = settings; });
+    return checkAlertSettings(settings).map([&] { m_unsaved = settings; });
 }
 
 void Alerts::announce(const RunViewPtr& before, const RunViewPtr& now)
 {
     std::optional<Need> need = runAlert(before.get(), *now);
-    if (need
-        && (m_attention == nullptr
-            || (need->kind != Need::Kind::Run && now->window.earliestStart))) {
-        need->since = need->since.value_or(m_clock->now());
-        tell(*need);
+    if (!need
+        || (m_attention != nullptr
+            && (need->kind == Need::Kind::Run || !now->window.earliestStart))) {
+        return;
     }
+    if (need->kind
+        == Need::Kind::RunEnded) { // there may be no watcher to see that its stops are over
+        resolve(need->id);
+    }
+    need->since = need->since.value_or(m_clock->now());
+    raise(*need);
+}
+
+void Alerts::raise(const Need& need)
+{
+    dispatch([&] { m_dispatcher.raise(need); });
+}
+
+void Alerts::resolve(const QString& id)
+{
+    dispatch([&] { m_dispatcher.resolve(id); });
 }
 
 Async<bool> Alerts::delivered()
 {
-    return m_sending == 0 ? ready<bool>(true) : m_awaitingDelivery.emplace_back().future();
+    if (!m_dispatcher.isSending() && (m_attention != nullptr || m_dispatcher.state().owed == 0)) {
+        return ready<bool>(true);
+    }
+    const Waiter waiter{.since = m_clock->now()};
+    dispatch([&] { m_waiters.push_back(waiter); });
+    return waiter.out.future();
+}
+
+DeliveryState Alerts::state() const
+{
+    DeliveryState state = m_dispatcher.state();
+    state.isFailing = state.isFailing || (m_keychainProblem && !m_unsaved);
+    return state;
 }
 
 Result<void> Alerts::setSettings(const AlertSettings& settings)
 {
-    if (auto judged = judgeSettings(settings); !judged) {
+    if (auto judged = checkAlertSettings(settings); !judged) {
         return judged;
     }
+    const std::vector<AlertChannel> before = channels();
     const auto word = [](bool on) { return on ? QStringLiteral("yes") : QStringLiteral("no"); };
     for (const auto& [key, value] :
          {std::pair{QStringLiteral("alerts/notification"), word(settings.notification)},
@@ -260,24 +304,32 @@ Result<void> Alerts::setSettings(const AlertSettings& settings)
         }
     }
     m_settings = settings;
-    if (StoredWebhook::isAbridged(settings.webhook)) {
-        return {};
+    if (!StoredWebhook::isAbridged(settings.webhook)) {
+        m_keychainProblem.reset(); // it applied to the old settings
+        deliver(m_webhook.replace({settings.webhook, settings.routingKey}), this,
+                [this](const Result<bool>& saved) {
+                    if (!saved) {
+                        noteKeychain(
+                            saved.error(),
+                            Text::tr(
+                                "The webhook was not saved, so it works only until Quorate exits"));
+                    }
+                });
     }
-    note(true, {}); // a problem applied to the old settings
-    deliver(
-        m_webhook.replace({settings.webhook, settings.routingKey}), this,
-        [this](const Result<bool>& saved) {
-            if (!saved) {
-                note(saved,
-                     Text::tr("The webhook was not saved, so it works only until Quorate exits"));
+    dispatch([&] {
+        const std::vector<AlertChannel> after = channels();
+        for (const AlertChannel& channel : before) {
+            if (std::ranges::count(after, channel.id, &AlertChannel::id) == 0) {
+                m_dispatcher.retireChannel(channel.id);
             }
-        });
+        }
+    });
     return {};
 }
 
 Async<bool> Alerts::tryOut(const AlertSettings& settings)
 {
-    if (auto judged = judgeSettings(settings); !judged) {
+    if (auto judged = checkAlertSettings(settings); !judged) {
         return ready<bool>(fail(std::move(judged).error()));
     }
     Need need;
@@ -287,32 +339,7 @@ Async<bool> Alerts::tryOut(const AlertSettings& settings)
     need.text = Text::tr("This is only a test. No action is needed.");
     need.since = m_clock->now();
     Q_EMIT wanted(need, settings);
-    return send({need}, settings);
-}
-
-void Alerts::look()
-{
-    const std::size_t told = m_news.certificates().size();
-    const std::vector<Need> fresh = m_news.take(m_attention->needs(), m_clock->now());
-    const bool isOfCertificate =
-        std::ranges::find(fresh, Need::Kind::Certificate, &Need::kind) != fresh.end();
-    if (!m_isStandingBy && (isOfCertificate || told != m_news.certificates().size())) {
-        // If saving fails, the alert is merely repeated after the next start.
-        (void)m_store.setSetting(kToldKey, toldText(m_news.certificates()));
-    }
-    for (const Need& need : fresh) {
-        m_open.open(need);
-    }
-    if (!m_isStandingBy && !fresh.empty()) {
-        saveOpen();
-    }
-    for (const Need& need : fresh) {
-        if (m_isStandingBy) {
-            Q_EMIT wanted(need, settings());
-        } else {
-            tell(need);
-        }
-    }
+    return send({.need = need, .key = uniqueAlertId()}, settings);
 }
 
 void Alerts::remind(const Text& text)
@@ -322,145 +349,85 @@ void Alerts::remind(const Text& text)
     need.title = Text::tr("Certificates");
     need.text = Text::sentences({text});
     need.since = m_clock->now();
-    tell(need);
+    raise(need);
 }
 
-void Alerts::tell(const Need& need)
+void Alerts::attempt(const Dispatcher::Attempt& attempt)
 {
-    rereadSettings();
-    const AlertSettings now = settings();
-    Q_EMIT wanted(need, now);
-    Q_EMIT reported({need});
-    if (need.kind == Need::Kind::Run) {
-        // A watcher of the same data folder also sees the stops that quoratectl announces.
-        const QByteArray channels = m_unsaved ? (now.command + now.webhook).toUtf8() : QByteArray();
-        const QString stop =
-            eventOf(need)
-            + QString::fromLatin1(
-                QCryptographicHash::hash(channels, QCryptographicHash::Sha256).toHex());
-        if (m_attention == nullptr) {
-            (void)m_store.setSetting(kStopKey, stop);
-        } else if (m_store.setting(kStopKey, {}).value_or(QString()) == stop) {
-            (void)m_store.setSetting(kStopKey, QLatin1String(""));
-            return;
-        }
-    }
-    report({need}, now);
+    const bool isWebhook = isWebhookChannel(attempt.channel);
+    AlertSettings channel = settings();
+    (isWebhook ? channel.command : channel.webhook).clear();
+    deliver(send(attempt.alert, channel), this,
+            [this, attempt, isWebhook](const Result<bool>& sent) {
+                if (sent && isWebhook) {
+                    m_keychainProblem.reset();
+                }
+                if (!sent) {
+                    m_lastFailure = sent.error().message;
+                }
+                if (!sent && attempt.isFirst) { // a warning for each retry would flood the log
+                    warn(sent.error());
+                }
+                dispatch([&] { m_dispatcher.finish(attempt, sent.has_value()); });
+            });
 }
 
-void Alerts::report(const Alert& alert, const AlertSettings& channels)
+void Alerts::warn(const Error& error)
 {
-    if (channels.command.isEmpty() && channels.webhook.isEmpty()) {
-        return;
-    }
-    ++m_sending;
-    deliver(send(alert, channels), this, [this](const Result<bool>& sent) {
-        note(sent, Text::tr("An alert could not be sent"));
-        if (--m_sending == 0) {
-            for (const Resolver<bool>& waiting : std::exchange(m_awaitingDelivery, {})) {
-                waiting.resolve(true);
-            }
-        }
-    });
+    log::failure(error);
+    Q_EMIT failed(error);
 }
 
-void Alerts::note(const Result<bool>& sent, const Text& title)
+void Alerts::noteKeychain(const Error& error, const Text& title)
 {
-    m_problemTitle = title;
-    if (!sent) {
-        log::failure(sent.error());
-        Q_EMIT failed(sent.error());
-    }
-    if (!sent || m_problem) {
-        m_problem = sent ? std::nullopt : std::optional(sent.error());
-        if (m_attention != nullptr) {
-            m_attention->look();
-        }
-    }
+    warn(error);
+    dispatch([&] { m_keychainProblem = deliveryNeed("alert-keychain", title, error.message); });
 }
 
-/// The need for an undelivered alert. It belongs to no cluster.
 std::vector<Need> Alerts::ownNeeds() const
 {
-    if (!m_problem) {
-        return {};
+    std::vector<Need> needs;
+    const DeliveryState state = m_dispatcher.state();
+    if (state.isFailing) {
+        const Text cause = m_lastFailure.isEmpty()
+                               ? Text::tr("The command or webhook of a monitor or of quoratectl "
+                                          "has not accepted it. The log has the reason.")
+                               : m_lastFailure;
+        needs.push_back(
+            deliveryNeed("alert-not-sent", Text::tr("An alert could not be sent"), cause));
+    } else if (m_keychainProblem) {
+        needs.push_back(*m_keychainProblem);
     }
-    Need need;
-    need.id = QStringLiteral("alert-not-sent");
-    need.clusterName = QStringLiteral("Quorate");
-    need.title = m_problemTitle;
-    need.text = Text::sentences({m_problem->message});
-    need.action = Text::tr("Alert settings…");
-    need.target = QStringLiteral("alerts");
-    return {need};
+    if (state.hasJustDropped) {
+        needs.push_back(deliveryNeed("alert-dropped", Text::tr("Alerts were dropped"),
+                                     Text::tr("They could not be delivered. The log names them.")));
+    }
+    return needs;
 }
 
 Async<bool> Alerts::send(const Alert& alert, const AlertSettings& settings)
 {
-    std::vector<Async<bool>> ways;
-    if (!settings.command.isEmpty()) {
-        ways.push_back(runAlertCommand(settings.command, alert, this));
-    }
-    if (StoredWebhook::isAbridged(settings.webhook)) {
-        ways.push_back(
-            andThen(m_webhook.read(), [this, alert, settings](const WebhookSecrets& found) {
-                return post(alert, withWebhook(settings, found));
-            }));
-    } else if (!settings.webhook.isEmpty()) {
-        ways.push_back(post(alert, settings));
-    }
-    const Resolver<bool> out;
-    all<bool>(std::move(ways)).then([out](const std::vector<Result<bool>>& answers) {
-        out.resolve(joined(answers));
-    });
-    return out.future();
-}
-
-Async<bool> Alerts::post(const Alert& alert, const AlertSettings& settings)
-{
     net::TrustPolicy trust = m_trust;
-    if (const auto added = addedAuthorities(m_store); !added.empty()) {
+    if (const auto added = addedAuthorities(m_store);
+        !added.empty() && !settings.webhook.isEmpty()) {
         trust.findRoot = os::rootFinder();
         trust.authorities += QSslConfiguration::systemCaCertificates()
                              + QSslCertificate::fromData(certificate::chainPem(added));
     }
-    if (!m_http || m_http->policy() != trust) {
-        m_http = std::make_unique<net::HttpClient>(trust, m_clock);
+    if (!StoredWebhook::isAbridged(settings.webhook)) {
+        return m_courier.send(alert, settings, trust);
     }
-    net::HttpRequest request;
-    request.method = "POST";
-    request.url = webhookUrl(alert.need, settings);
-    request.secretPath = true;
-    request.body = webhookBody(alert, settings);
-    // The same key for every attempt, so the receiver can drop duplicates.
-    request.idempotencyKey = QString::fromLatin1(
-        QCryptographicHash::hash(request.body, QCryptographicHash::Sha256).toHex());
-    const bool isTrial = alert.need.id == kTrial; // the user is waiting for the result
-    const RetryPolicy policy = isTrial ? RetryPolicy{.attemptsMax = 1} : kWebhookRetry;
-    auto sent = retry(
-        policy, [this, request] { return m_http->send(request, {}); }, m_stop.get_token());
-    const Resolver<bool> out;
-    quorate::detail::onAnswer<net::HttpResponse>(
-        std::move(sent), [out, alert, self = QPointer(this),
-                          host = request.url.host()](Result<net::HttpResponse> answer) {
-            if (answer) {
-                out.resolve(true);
-                return;
-            }
-            if (self) {
-                self->m_open.owe(alert.need);
-            }
-            // The URL may be a secret, so name only the host.
-            Error error = std::move(answer).error();
-            error.endpoint.clear();
-            if (error.code == QLatin1String("certificate-unknown")) {
-                error.message = Text::tr("Its certificate was not issued by a trusted CA");
-                error.cure = Text::tr("Add the CA on the Certificates tab");
-            }
-            error.message = Text::tr("The webhook at %1 failed: %2").arg(host, error.message);
-            out.resolve(fail(std::move(error)));
-        });
-    return out.future();
+    // A keychain that waits to be unlocked must count as a failure.
+    const Resolver<WebhookSecrets> read;
+    quorate::detail::resolveWith<WebhookSecrets>(m_webhook.read(), read);
+    QTimer::singleShot(kKeychainAwaited, this, [read] {
+        read.resolve(fail(ErrorKind::Timeout, QStringLiteral("keychain-waits"),
+                          Text::tr("The webhook cannot be read from the keychain. Unlock the "
+                                   "keychain, or enter the webhook again")));
+    });
+    return andThen(read.future(), [this, alert, settings, trust](const WebhookSecrets& found) {
+        return m_courier.send(alert, withWebhook(settings, found), trust);
+    });
 }
 
 } // namespace quorate::service

@@ -1,57 +1,32 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/net/TrustStore.h"
-#include "core/service/alert/OpenAlerts.h"
+#include "core/service/alert/AlertSettings.h"
+#include "core/service/alert/Courier.h"
+#include "core/service/alert/Dispatcher.h"
 #include "core/service/alert/StoredWebhook.h"
-
-#include <stop_token>
-
-namespace quorate::net {
-class HttpClient;
-}
+#include "core/store/SharedSetting.h"
 
 namespace quorate::service {
 
-enum class WebhookFormat { Generic, Slack, Teams, PagerDuty };
-
-/// How the user wants to be alerted outside the window.
-struct AlertSettings {
-    bool notification = true;
-    bool sound = false;
-    QString command{}; ///< a program with its arguments: see runAlertCommand
-    QString webhook{}; ///< https address that the alert is posted to
-    WebhookFormat format = WebhookFormat::Generic;
-    QString routingKey{}; ///< PagerDuty's integration key
-    /// The command and a generic webhook also learn that an alert is resolved. The other formats
-    /// always do.
-    bool reportsResolved = false;
-    bool reportsUpdates = false; ///< new versions, security updates and needed reboots are alerts
-    bool operator==(const AlertSettings&) const = default;
-};
-
-/// Sends the alerts found by AlertNews. The GUI handles `wanted` to show the notification and play
-/// the sound. A failed command or webhook becomes a need itself. Lives on the GUI thread and must
-/// exist for as long as `attention` is in use.
+/// Connects a Dispatcher to the needs, the settings and the channels of this process. The GUI
+/// handles `wanted` to show the notification and play the sound. Failing delivery becomes a need
+/// itself. Lives on the GUI thread and must exist for as long as `attention` is in use.
 class Alerts final : public QObject {
     Q_OBJECT
 public:
     static constexpr QLatin1String kTrial{"trial"}; ///< need id of a test alert
 
-    /// `trust` applies to the webhook; the default is the system's authorities.
-    Alerts(Attention& attention, store::Store& store, secret::SecretStore& secrets,
-           std::shared_ptr<const Clock> clock, net::TrustPolicy trust = {},
-           QObject* parent = nullptr);
-    /// Watches no cluster, only the runs of `announce`.
-    Alerts(store::Store& store, secret::SecretStore& secrets, std::shared_ptr<const Clock> clock,
-           net::TrustPolicy trust = {}, QObject* parent = nullptr);
+    /// `home` is the folder of `store`. Without `attention`, it watches no cluster. `trust` applies
+    /// to the webhook; the default is the system's authorities.
+    Alerts(Attention* attention, store::Store& store, const QString& home,
+           secret::SecretStore& secrets, std::shared_ptr<const Clock> clock,
+           net::TrustPolicy trust = {});
     ~Alerts() override;
-    /// Another process sends the alerts of `attention`. This one only emits `wanted`.
-    void standBy() { m_isStandingBy = true; }
-    /// That process has ended.
-    void takeOver();
-    /// Call it every few seconds: reports what is over, and repeats what the webhook did not get.
-    void followUp(const OpenAlerts::IsOver& isOver);
+    /// A watcher calls it every few seconds: reports what is over, and repeats what has failed.
+    void followUp(const Dispatcher::IsOver& isOver);
+    /// A need that asks for a sign-in or for trust is an alert only on these clusters.
+    void alertOnAccessTo(std::function<bool(const ClusterId&)> isProduction);
     /// From now on, behaves as if `reportsResolved` were set.
     void reportResolved() { m_reportsResolved = true; }
     /// Likewise for `reportsUpdates`.
@@ -63,13 +38,17 @@ public:
     /// For RunService::runDriven: announces a run's start, stops and end. With an Attention, which
     /// reports every stop, that is only done for scheduled runs.
     void announce(const RunViewPtr& before, const RunViewPtr& now);
-    /// Resolves once no alert is on its way.
+    /// For a need that no Attention lists. `resolve` ends those with its ID.
+    void raise(const Need& need);
+    void resolve(const QString& id);
+    /// Resolves once no alert is on its way. Without an Attention, it also waits for a few retries.
     [[nodiscard]] Async<bool> delivered();
+    [[nodiscard]] DeliveryState state() const;
     /// Like setSettings, but for this process only.
     [[nodiscard]] Result<void> useSettings(const AlertSettings& settings);
     /// The webhook is abridged until the keychain has answered. In that form it means "unchanged".
     [[nodiscard]] AlertSettings settings() const;
-    /// Errors: Validation "bad-command", "bad-webhook"; Storage if saving fails.
+    /// Errors: those of checkAlertSettings; Storage if saving fails.
     [[nodiscard]] Result<void> setSettings(const AlertSettings& settings);
     /// Sends a one-sentence reminder about a certificate that belongs to no cluster.
     void remind(const Text& text);
@@ -81,41 +60,46 @@ Q_SIGNALS:
     /// Requests a notification and sound according to `settings`. Also emitted for test alerts.
     void wanted(const quorate::service::Need& need,
                 const quorate::service::AlertSettings& settings);
-    /// This process reports an alert or its end, even if it has no channel to report it to.
+    /// This process learns of an alert or its end, even if it has no channel to report it to.
     void reported(const quorate::service::Alert& alert);
     void failed(const quorate::Error& error);
 
 private:
+    struct Waiter {
+        Resolver<bool> out{};
+        TimePoint since{};
+    };
+    [[nodiscard]] Dispatcher::Ports ports();
+    [[nodiscard]] std::vector<AlertChannel> channels() const;
+    /// Calls the dispatcher with the present settings, and publishes what has changed.
+    void dispatch(const std::function<void()>& call);
     void look();
-    void tell(const Need& need);
-    void report(const Alert& alert, const AlertSettings& channels);
-    void rereadSettings();
-    void saveOpen();
-    void note(const Result<bool>& sent, const Text& title);
+    void attempt(const Dispatcher::Attempt& attempt);
+    void warn(const Error& error);
+    void noteKeychain(const Error& error, const Text& title);
     [[nodiscard]] std::vector<Need> ownNeeds() const;
-    /// Runs the command and calls the webhook.
     [[nodiscard]] Async<bool> send(const Alert& alert, const AlertSettings& settings);
-    [[nodiscard]] Async<bool> post(const Alert& alert, const AlertSettings& settings);
 
-    Attention* m_attention = nullptr;
+    Attention* m_attention;
     store::Store& m_store;
     std::shared_ptr<const Clock> m_clock;
     net::TrustPolicy m_trust;
     AlertSettings m_settings;
     std::optional<AlertSettings> m_unsaved;
-    int m_sending = 0;
-    std::vector<Resolver<bool>> m_awaitingDelivery;
     StoredWebhook m_webhook;
-    AlertNews m_news;
-    OpenAlerts m_open;
-    TimePoint m_followedUpAt{};
-    bool m_isStandingBy = false;
+    store::SharedSetting m_place;
+    Dispatcher m_dispatcher;
+    Courier m_courier;
+    std::function<bool(const ClusterId&)> m_isProduction;
+    std::vector<Waiter> m_waiters;
     bool m_reportsResolved = false;
     bool m_reportsUpdates = false;
-    std::optional<Error> m_problem; ///< nullopt: the latest alert was delivered
-    Text m_problemTitle;
-    std::unique_ptr<net::HttpClient> m_http; ///< created on the first webhook call
-    std::stop_source m_stop;
+    std::optional<Need> m_keychainProblem;
+    Text m_lastFailure;        ///< of this process's attempts, while delivery is failing
+    std::vector<Need> m_shown; ///< the last result of `ownNeeds` that the Attention was told of
 };
+
+/// Validation errors "bad-command", "bad-webhook" and "bad-routing-key".
+[[nodiscard]] Result<void> checkAlertSettings(const AlertSettings& settings);
 
 } // namespace quorate::service

@@ -133,12 +133,23 @@ void measureCertificate(Gauges& gauges, const QByteArray& cluster, const certifi
         isKnown ? inSeconds(row.endsAt.time_since_epoch()) : kNotANumber);
 }
 
+void measureAlerts(Gauges& gauges, const DeliveryState& alerts)
+{
+    gauges.set("alert_delivery_failing", "1 if a command or webhook does not get its alerts.", {},
+               double(alerts.isFailing));
+    gauges.set("alerts_owed", "The alerts and resolutions that a channel has yet to get.", {},
+               alerts.owed);
+    gauges.set("alerts_dropped", "The alerts that were ever dropped from the outbox undelivered.",
+               {}, alerts.dropped);
+}
+
 } // namespace
 
 QByteArray metricsText(const std::vector<MeasuredCluster>& clusters, const Board& certificates,
-                       TimePoint now)
+                       TimePoint now, const DeliveryState& alerts)
 {
     Gauges gauges;
+    measureAlerts(gauges, alerts);
     gauges.set("monitor_timestamp_seconds", "When this file was written.", {},
                inSeconds(now.time_since_epoch()));
     for (const MeasuredCluster& one : clusters) {

@@ -3,6 +3,7 @@
 
 #include "core/domain/Updates.h"
 #include "core/product/Backups.h"
+#include "core/service/alert/DeliveryState.h"
 #include "core/service/certificate/CertificateService.h"
 #include "core/service/cluster/ClusterService.h"
 
@@ -18,6 +19,7 @@ struct MeasuredCluster {
 /// In Prometheus' text format; docs/guide/alerts.md lists the metrics. What is unknown is NaN, or
 /// is left out.
 [[nodiscard]] QByteArray metricsText(const std::vector<MeasuredCluster>& clusters,
-                                     const Board& certificates, TimePoint now);
+                                     const Board& certificates, TimePoint now,
+                                     const DeliveryState& alerts = {});
 
 } // namespace quorate::service

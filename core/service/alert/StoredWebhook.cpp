@@ -2,6 +2,7 @@
 #include "core/service/alert/StoredWebhook.h"
 
 #include "core/base/Log.h"
+#include "core/service/alert/Outbox.h"
 #include "core/store/Store.h"
 
 #include <QUrl>
@@ -12,6 +13,8 @@ namespace {
 
 constexpr QLatin1String kWebhookAddress("alerts/webhook");
 constexpr QLatin1String kWebhookEntry("alerts/webhook-entry");
+/// The name of the entry, and then the ID of the channel, for when the keychain is locked.
+constexpr QLatin1String kWebhookChannel("alerts/webhook-channel");
 constexpr QLatin1String kPlainRoutingKey("alerts/routing-key");
 constexpr QStringView kAbridgedPath = u"/…";
 
@@ -46,6 +49,25 @@ StoredWebhook::StoredWebhook(store::Store& store, secret::SecretStore& secrets)
 
 bool StoredWebhook::isAbridged(const QString& address) { return address.endsWith(kAbridgedPath); }
 
+QString StoredWebhook::channelId() const
+{
+    if (!isAbridged(m_known.address)) {
+        return webhookChannelId(m_known.address, m_known.routingKey);
+    }
+    const QString noted = m_store.setting(kWebhookChannel, {}).value_or(QString());
+    return noted.section(u' ', 0, 0) == m_entry ? noted.section(u' ', 1) : provisionalId();
+}
+
+QString StoredWebhook::provisionalId() const { return webhookChannelId(m_entry, {}); }
+
+void StoredWebhook::noteChannelId()
+{
+    const QString noted = m_entry + u' ' + channelId();
+    if (m_store.setting(kWebhookChannel, {}).value_or(QString()) != noted) {
+        log::warnIfFailed(m_store.setSetting(kWebhookChannel, noted));
+    }
+}
+
 void StoredWebhook::followStore()
 {
     const auto entry = m_store.setting(kWebhookEntry, {});
@@ -67,6 +89,7 @@ Async<WebhookSecrets> StoredWebhook::read()
         if (found && isAbridged(m_known.address)) {
             const QString both = QString::fromUtf8((*found)->reveal());
             m_known = {both.section(u'\n', 0, 0), both.section(u'\n', 1)};
+            noteChannelId();
         }
         if (found || !isAbridged(m_known.address)) {
             out.resolve(m_known);
@@ -116,6 +139,7 @@ Result<void> StoredWebhook::referTo(const QString& entry)
         QUrl(m_known.address).toString(QUrl::RemovePath | QUrl::RemoveQuery | QUrl::RemoveFragment);
     if (!abridged.isEmpty()) {
         abridged.append(kAbridgedPath);
+        noteChannelId();
     }
     return m_store.setSetting(kWebhookEntry, entry)
         .and_then([&] { return m_store.overwriteSetting(kWebhookAddress, abridged); })

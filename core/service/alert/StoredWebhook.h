@@ -29,6 +29,9 @@ public:
     /// The address is abridged until `read` has succeeded.
     [[nodiscard]] const WebhookSecrets& known() const { return m_known; }
     [[nodiscard]] Async<WebhookSecrets> read();
+    /// The ID of its channel. It is `provisionalId` until some process has read the address.
+    [[nodiscard]] QString channelId() const;
+    [[nodiscard]] QString provisionalId() const;
     /// Adopts the webhook that another process has saved.
     void followStore();
     /// If this fails, the webhook is still known until the program exits.
@@ -36,6 +39,7 @@ public:
 
 private:
     [[nodiscard]] Async<bool> writeEntry(const QString& entry);
+    void noteChannelId();
     [[nodiscard]] Result<void> referTo(const QString& entry);
 
     store::Store& m_store;

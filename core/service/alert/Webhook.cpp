@@ -4,7 +4,6 @@
 #include "core/base/VisibleText.h"
 #include "core/service/alert/AlertCommand.h"
 
-#include <QCryptographicHash>
 #include <QJsonArray>
 #include <QUrl>
 
@@ -79,12 +78,10 @@ QJsonObject pagerEvent(const Alert& alert, const QString& text, const QString& r
     payload.insert(QStringLiteral("severity"), toString(need.severity));
     payload.insert(QStringLiteral("class"), facts[QStringLiteral("kind")]);
     // A repeated request joins its incident. A later event opens a new one and pages again.
-    const QByteArray key =
-        QCryptographicHash::hash(toJson(Alert{need}), QCryptographicHash::Sha256);
     return {
         {QStringLiteral("routing_key"), routingKey},
         {QStringLiteral("event_action"), QLatin1String(alert.resolvedAt ? "resolve" : "trigger")},
-        {QStringLiteral("dedup_key"), QString::fromLatin1(key.toHex())},
+        {QStringLiteral("dedup_key"), alert.key},
         {QStringLiteral("payload"), payload}};
 }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/alert/Alerts.h"
+#include "core/service/alert/AlertNews.h"
+#include "core/service/alert/AlertSettings.h"
 
 /// What each kind of receiver expects from a webhook. Pure.
 #include <QUrl>

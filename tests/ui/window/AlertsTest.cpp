@@ -25,7 +25,7 @@ protected:
         ASSERT_TRUE(opened) << describe(opened.error()).english().toStdString();
         store = *std::move(opened);
         openUnpainted(fixtures::gatewayProd());
-        alerts = std::make_unique<service::Alerts>(*attention, *store, *keychain,
+        alerts = std::make_unique<service::Alerts>(&*attention, *store, folder.path(), *keychain,
                                                    std::make_shared<SystemClock>());
         context->alerts = alerts.get();
         background = std::make_unique<app::Background>(*window, *context);

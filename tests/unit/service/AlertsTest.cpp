@@ -57,7 +57,8 @@ protected:
         alerts.reset();
         net::TrustPolicy trust;
         trust.authorities = {authority.certificate()};
-        alerts = std::make_unique<Alerts>(attention, *store, keychain, alertClock, trust);
+        alerts = std::make_unique<Alerts>(&attention, *store, folder.path(), keychain, alertClock,
+                                          trust);
         wanted.emplace(alerts.get(), &Alerts::wanted);
     }
     /// What the watch lock's timer does.
@@ -67,8 +68,8 @@ protected:
             alertClock->advance(Seconds(5));
             alerts->followUp(
                 [this](const Need& need) { return hasRecovered(need, *clusters.at(0).status()); });
+            ASSERT_TRUE(test::waitFor(alerts->delivered()));
         }
-        ASSERT_TRUE(test::waitFor(alerts->delivered()));
     }
     bool isOnDisk(const char* word)
     {
@@ -242,29 +243,21 @@ TEST_F(PagedAlerts, AfterAnHourWithoutAWatcherTheSameTroubleIsNews)
 {
     loseMajority();
     followUpFor(Seconds(5));
+    alerts.reset();
+    clusters.at(0).setStatus(fixtures::gatewayProd());
     alertClock->advance(std::chrono::hours(1));
+    clock.advance(Seconds(1));
+    loseMajority();
     make();
     test::drainEvents();
     followUpFor(Seconds(5));
-    EXPECT_EQ(actions(), u"trigger trigger");
-}
-
-TEST_F(PagedAlerts, AProcessThatStandsByOnlyNotifies)
-{
-    alerts->standBy();
-    loseMajority();
-    followUpFor(Seconds(120));
-    EXPECT_EQ(wanted->count(), 1);
-    EXPECT_EQ(actions(), u"");
-    alerts->takeOver();
-    test::drainEvents();
-    followUpFor(Seconds(5));
-    EXPECT_EQ(actions(), u"trigger") << "the other process had not sent it";
+    ASSERT_EQ(actions(), u"trigger trigger");
+    EXPECT_NE(sent("dedup_key").at(1), sent("dedup_key").at(0));
 }
 
 TEST_F(PagedAlerts, SettingsThatAnotherProcessSavesApplyAtOnce)
 {
-    Alerts window(*store, keychain, alertClock);
+    Alerts window(nullptr, *store, folder.path(), keychain, alertClock);
     ASSERT_TRUE(window.setSettings(
         {.webhook = server.url(text("/chat")).toString(), .format = WebhookFormat::Slack}));
     test::drainEvents();
@@ -284,11 +277,88 @@ TEST_F(PagedAlerts, WhatTheWebhookRefusedIsPostedAgain)
     status = 400;
     loseMajority();
     followUpFor(Seconds(5));
+    EXPECT_NE(problem(), nullptr) << "although the command has got it";
+    EXPECT_EQ(alerts->state(), (DeliveryState{.owed = 1, .isFailing = true}));
     status = 202;
     followUpFor(Seconds(60));
     followUpFor(Seconds(120));
     EXPECT_EQ(actions(), u"trigger trigger");
     EXPECT_EQ(problem(), nullptr);
+
+    status = 429;
+    clusters.at(0).setStatus(fixtures::gatewayProd());
+    followUpFor(Seconds(20));
+    make();
+    status = 202;
+    test::drainEvents();
+    followUpFor(Seconds(60));
+    EXPECT_EQ(actions(), u"trigger trigger resolve resolve") << "also by the next process";
+    EXPECT_EQ(sent("dedup_key").count(sent("dedup_key").first()), 4);
+    EXPECT_EQ(alerts->state(), DeliveryState{});
+}
+
+TEST_F(PagedAlerts, TheOutboxHasNoAddressOrRoutingKeyOfAVariable)
+{
+    status = 503;
+    ASSERT_TRUE(alerts->useSettings({.command = text("false hush-word"),
+                                     .webhook = server.url(text("/hush-path")).toString(),
+                                     .format = WebhookFormat::PagerDuty,
+                                     .routingKey = text("hush-key").repeated(4)}));
+    loseMajority();
+    followUpFor(Seconds(5));
+    EXPECT_EQ(alerts->state().owed, 2);
+    EXPECT_TRUE(isOnDisk("Quorum lost"));
+    EXPECT_FALSE(isOnDisk("hush-"));
+}
+
+TEST_F(PagedAlerts, AStoreThatCannotBeWrittenStopsNoAlert)
+{
+    test::ValueSpy failed(alerts.get(), &Alerts::failed);
+    ASSERT_TRUE(QFile::rename(folder.path(text("quorate.db")), folder.path(text("moved.db"))));
+    loseMajority();
+    followUpFor(Seconds(120));
+    clusters.at(0).setStatus(fixtures::gatewayProd());
+    followUpFor(Seconds(120));
+    EXPECT_EQ(actions(), u"trigger resolve");
+    ASSERT_EQ(failed.count(), 1);
+    EXPECT_EQ(failed.last().code, u"store-gone");
+}
+
+TEST_F(PagedAlerts, ASignInThatNobodyAnswersForAMinuteIsAnAlert)
+{
+    const auto askFor = [this](Millis time) {
+        ClusterStatus locked = fixtures::gatewayProdCutOff();
+        locked.connection = ConnectionState::NeedsPassword;
+        clock.set(alertClock->now());
+        clusters.at(0).setStatus(locked);
+        followUpFor(time);
+        clock.set(fixtures::sceneTime());
+        clusters.at(0).setStatus(fixtures::gatewayProd());
+        followUpFor(Seconds(20));
+    };
+    askFor(Seconds(55));
+    EXPECT_EQ(actions(), u"");
+    askFor(Seconds(60));
+    EXPECT_EQ(actions(), u"trigger resolve");
+    EXPECT_TRUE(folder.read(text("done")).contains(R"("kind":"access")"));
+    alerts->alertOnAccessTo([](const ClusterId&) { return false; });
+    askFor(Seconds(120));
+    EXPECT_EQ(actions(), u"trigger resolve") << "only for a production cluster";
+}
+
+TEST_F(PagedAlerts, AWebhookKeepsWhatItIsOwedWhileTheKeychainIsLocked)
+{
+    ASSERT_TRUE(store->setSetting(text("alerts/webhook-channel"), text("as-0.5-left-it")));
+    keychain.isLocked = true;
+    make();
+    loseMajority();
+    followUpFor(Seconds(5));
+    clusters.at(0).setStatus(fixtures::gatewayProd());
+    followUpFor(Seconds(60));
+    keychain.isLocked = false;
+    followUpFor(Seconds(120));
+    EXPECT_EQ(actions(), u"trigger resolve");
+    EXPECT_EQ(alerts->state(), DeliveryState{});
 }
 
 TEST_F(AlertsTest, AWebhookMayHaveACertificateFromTheCompanysCa)
@@ -490,7 +560,9 @@ TEST_F(AlertsTest, ARunOfTheCommandLinePagesOnceForAStopAndNotForItsStartOrSucce
 {
     test::FakeServer server(authority.issue());
     QStringList paths;
-    server.onRequest([&paths](const test::FakeRequest& request, QSslSocket* socket) {
+    QStringList actions;
+    server.onRequest([&](const test::FakeRequest& request, QSslSocket* socket) {
+        actions.append(QJsonDocument::fromJson(request.body)[u"event_action"].toString());
         paths.append(QString::fromUtf8(request.path));
         test::FakeServer::answer(socket, 202, {});
     });
@@ -499,7 +571,7 @@ TEST_F(AlertsTest, ARunOfTheCommandLinePagesOnceForAStopAndNotForItsStartOrSucce
                                      .routingKey = QString(32, u'k')}));
     net::TrustPolicy trust;
     trust.authorities = {authority.certificate()};
-    Alerts commandLine(*store, keychain, std::make_shared<SystemClock>(), trust);
+    Alerts commandLine(nullptr, *store, folder.path(), keychain, alertClock, trust);
     RunViewPtr before;
     runs.add(fixtures::runAtNodeTwo());
     for (const auto view : {fixtures::runAtNodeTwo, fixtures::runPausedWrongVersion,
@@ -510,7 +582,11 @@ TEST_F(AlertsTest, ARunOfTheCommandLinePagesOnceForAStopAndNotForItsStartOrSucce
         ASSERT_TRUE(test::waitFor(commandLine.delivered()));
         ASSERT_TRUE(test::waitFor(alerts->delivered()));
     }
-    EXPECT_EQ(paths.join(u' '), text("/v2/change/enqueue /v2/enqueue /v2/change/enqueue"));
+    paths.sort();
+    actions.removeAll(QString());
+    EXPECT_EQ(paths.join(u' '),
+              text("/v2/change/enqueue /v2/change/enqueue /v2/enqueue /v2/enqueue"));
+    EXPECT_EQ(actions.join(u' '), text("trigger resolve"));
     EXPECT_EQ(wanted->count(), 1) << "the window still notifies";
 }
 

@@ -4,12 +4,12 @@ quorate_test(NAME service_unit IN service_tests LABEL unit TIMEOUT 1200
     ../procedure/Samples.cpp
     ../run/RunPlans.cpp
     AdmissionTest.cpp
-    AlertNewsTest.cpp
     AlertsTest.cpp
     AttentionTest.cpp
     CertificateNeedsTest.cpp
     ClusterIdentityTest.cpp
     ClusterSettingsTest.cpp
+    DispatcherTest.cpp
     DoorsTest.cpp
     HistoryKeeperTest.cpp
     KnownClustersTest.cpp
@@ -19,6 +19,7 @@ quorate_test(NAME service_unit IN service_tests LABEL unit TIMEOUT 1200
     NodePollsTest.cpp
     OldHomeTest.cpp
     OtherRunsTest.cpp
+    OutboxSimulationTest.cpp
     PlanStartTest.cpp
     RunsTest.cpp
     RunWishesTest.cpp
@@ -26,6 +27,7 @@ quorate_test(NAME service_unit IN service_tests LABEL unit TIMEOUT 1200
     SigningRequestsTest.cpp
     StatusWordsTest.cpp
     TrustTest.cpp
+    WatchLockTest.cpp
   LINKS quorate::fixtures quorate::service quorate::simulate quorate::transport_support)
 quorate_test(NAME old_release IN integration_tests LABEL integration
   SOURCES

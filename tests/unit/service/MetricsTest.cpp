@@ -37,6 +37,15 @@ TEST(Metrics, FollowTheVerdict)
         IsSupersetOf({R"(quorate_serving{cluster="a"} 0)", R"(quorate_margin{cluster="a"} -1)"}));
 }
 
+TEST(Metrics, ShowThatAlertsDoNotGetOut)
+{
+    const QByteArray failing =
+        metricsText({}, {}, fixtures::sceneTime(), {.owed = 3, .isFailing = true, .dropped = 2});
+    EXPECT_THAT(failing.split('\n'),
+                IsSupersetOf({"quorate_alert_delivery_failing 1", "quorate_alerts_owed 3",
+                              "quorate_alerts_dropped 2"}));
+}
+
 TEST(Metrics, WhatIsUnknownIsNoNumber)
 {
     const ClusterStatus status = fixtures::gatewayProdCutOff();

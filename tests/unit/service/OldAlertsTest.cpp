@@ -193,7 +193,7 @@ TEST_F(OldAlerts, AreResolvedWithTheKeysThatWereSent)
     EXPECT_EQ(commands.count(R"("kind":"resolved")"), 5) << commands.toStdString();
 }
 
-TEST_F(OldAlerts, DISABLED_TheOneOfUpdatesIsResolvedWithTheKeyThatWasSent)
+TEST_F(OldAlerts, TheOneOfUpdatesIsResolvedWithTheKeyThatWasSent)
 {
     EXPECT_THAT(resolveAll(), testing::Contains(asSent("aging updates")));
 }

@@ -2,6 +2,7 @@
 #include "app/quoratectl/commands/monitor/MetricsFile.h"
 
 #include "core/base/PlainFile.h"
+#include "core/service/alert/Alerts.h"
 #include "core/service/alert/Metrics.h"
 #include "core/service/alert/UpdateWatch.h"
 #include "core/service/cluster/KnownClusters.h"
@@ -28,7 +29,8 @@ Result<void> MetricsFile::write()
                             backups != nullptr ? *backups : std::vector<product::Backup>()});
     }
     return savePlainFile(m_path, service::metricsText(clusters, *m_services.certificates().board(),
-                                                      m_services.clock().now()));
+                                                      m_services.clock().now(),
+                                                      m_services.alerts().state()));
 }
 
 } // namespace quorate::ctl

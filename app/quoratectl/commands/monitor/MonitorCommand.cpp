@@ -26,10 +26,10 @@ void printAlert(Session& session, const service::Alert& alert)
 void sayWatching(Session& session)
 {
     const std::size_t count = session.services().clusters().clusters().size();
-    printError(
-        session.services().watchLock().isHeld()
-            ? Text::tr("Watching %n clusters.", "Watching %n cluster.", count)
-            : Text::tr("Standing by. Another monitor or a window sends the alerts until it ends."));
+    printError(session.services().watchLock().isHeld()
+                   ? Text::tr("Watching %n clusters.", "Watching %n cluster.", count)
+                   : Text::tr("Standing by to record events and usage, which another monitor or a "
+                              "window does now. This monitor still sends alerts."));
 }
 
 /// Where the window would record it, because the two take over from each other.
@@ -89,7 +89,7 @@ void monitor(Session& session)
     services.certificates().watch();
     recordUsage(session);
     const auto say = [&session] { sayWatching(session); };
-    QObject::connect(&services.watchLock(), &service::WatchLock::takenOver, &session, say);
+    QObject::connect(&services.watchLock(), &service::WatchLock::changed, &session, say);
     QObject::connect(&services.clusters(), &service::ClusterRegistry::clustersChanged, &session,
                      say);
     say();

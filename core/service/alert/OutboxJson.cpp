@@ -1,0 +1,270 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/alert/OutboxJson.h"
+
+#include "core/service/alert/AlertCommand.h"
+
+#include <QCryptographicHash>
+#include <QJsonArray>
+#include <QJsonDocument>
+
+#include <algorithm>
+#include <array>
+
+namespace quorate::service {
+namespace {
+
+template <typename Enum, std::size_t Count>
+struct StoredNames {
+    std::array<std::pair<Enum, const char*>, Count> names; ///< the first is the default
+
+    [[nodiscard]] QString of(Enum value) const
+    {
+        const auto found = std::ranges::find(names, value, &std::pair<Enum, const char*>::first);
+        return QLatin1String(found == names.end() ? names.front().second : found->second);
+    }
+    [[nodiscard]] Enum from(const QJsonValue& stored) const
+    {
+        const QString name = stored.toString();
+        const auto found = std::ranges::find_if(
+            names, [&name](const auto& each) { return name == QLatin1String(each.second); });
+        return found == names.end() ? names.front().first : found->first;
+    }
+};
+
+constexpr StoredNames<Need::Kind, 10> kStoredKinds{{{{Need::Kind::Other, "other"},
+                                                     {Need::Kind::Run, "run"},
+                                                     {Need::Kind::Quorum, "quorum"},
+                                                     {Need::Kind::Node, "node"},
+                                                     {Need::Kind::Access, "access"},
+                                                     {Need::Kind::Certificate, "certificate"},
+                                                     {Need::Kind::Pool, "pool"},
+                                                     {Need::Kind::Updates, "updates"},
+                                                     {Need::Kind::RunStarted, "run-started"},
+                                                     {Need::Kind::RunEnded, "run-ended"}}}};
+constexpr StoredNames<OutboxEntry::Got, 3> kStoredGot{
+    {{{OutboxEntry::Got::Nothing, "nothing"},
+      {OutboxEntry::Got::Alert, "alert"},
+      {OutboxEntry::Got::Resolution, "resolution"}}}};
+constexpr StoredNames<OutboxAlert::Legacy, 4> kStoredLegacy{
+    {{{OutboxAlert::Legacy::No, "no"},
+      {OutboxAlert::Legacy::Sent, "sent"},
+      {OutboxAlert::Legacy::OwedToWebhook, "owed-to-webhook"},
+      {OutboxAlert::Legacy::OnlyIdKnown, "only-id-known"}}}};
+constexpr StoredNames<AlertChannel::Resolutions, 3> kStoredResolutions{
+    {{{AlertChannel::Resolutions::None, "none"},
+      {AlertChannel::Resolutions::OfUndoneWork, "of-undone-work"},
+      {AlertChannel::Resolutions::All, "all"}}}};
+
+QJsonValue storedTime(const std::optional<TimePoint>& time)
+{
+    return time ? QJsonValue(qint64(time->time_since_epoch().count())) : QJsonValue();
+}
+
+TimePoint timeFromStored(const QJsonValue& stored) { return TimePoint(Millis(stored.toInteger())); }
+
+std::optional<TimePoint> optionalTimeFromStored(const QJsonValue& stored)
+{
+    return stored.isDouble() ? std::optional(timeFromStored(stored)) : std::nullopt;
+}
+
+QJsonObject storedNeed(const Need& need)
+{
+    QJsonObject stored{{u"id"_qs, need.id},
+                       {u"kind"_qs, kStoredKinds.of(need.kind)},
+                       {u"cluster"_qs, need.cluster.value},
+                       {u"clusterName"_qs, need.clusterName},
+                       {u"severity"_qs, toString(need.severity)},
+                       {u"title"_qs, need.title.english()},
+                       {u"text"_qs, need.text.english()},
+                       {u"since"_qs, storedTime(need.since)}};
+    stored.insert(u"titleSource", need.title.toJson());
+    stored.insert(u"textSource", need.text.toJson());
+    return stored;
+}
+
+Need needFromStored(const QJsonValue& stored)
+{
+    return {.id = stored[u"id"].toString(),
+            .kind = kStoredKinds.from(stored[u"kind"]),
+            .cluster = ClusterId{stored[u"cluster"].toString()},
+            .clusterName = stored[u"clusterName"].toString(),
+            .severity = severityFrom(stored[u"severity"].toString()).value_or(Severity::Warning),
+            .title = Text::fromJson(stored[u"titleSource"], stored[u"title"].toString()),
+            .text = Text::fromJson(stored[u"textSource"], stored[u"text"].toString()),
+            .since = optionalTimeFromStored(stored[u"since"])};
+}
+
+QJsonObject storedAlert(const OutboxAlert& alert)
+{
+    QJsonArray entries;
+    for (const auto& [channel, entry] : alert.entries) {
+        entries.append(QJsonObject{{u"channel"_qs, channel},
+                                   {u"got"_qs, kStoredGot.of(entry.got)},
+                                   {u"wantsResolution"_qs, entry.wantsResolution},
+                                   {u"failures"_qs, entry.failures},
+                                   {u"dueAt"_qs, storedTime(entry.dueAt)},
+                                   {u"attemptBy"_qs, entry.attemptBy}});
+    }
+    const QStringList witnesses(alert.witnesses.begin(), alert.witnesses.end());
+    return {{u"key"_qs, alert.key},
+            {u"need"_qs, storedNeed(alert.need)},
+            {u"raisedAt"_qs, storedTime(alert.raisedAt)},
+            {u"resolvedAt"_qs, storedTime(alert.resolvedAt)},
+            {u"legacy"_qs, kStoredLegacy.of(alert.legacy)},
+            {u"mayHaveEnded"_qs, alert.mayHaveEnded},
+            {u"witnesses"_qs, QJsonArray::fromStringList(witnesses)},
+            {u"entries"_qs, entries}};
+}
+
+OutboxAlert alertFromStored(const QJsonValue& stored)
+{
+    const QStringList witnesses = stored[u"witnesses"].toVariant().toStringList();
+    OutboxAlert alert{.key = stored[u"key"].toString(),
+                      .need = needFromStored(stored[u"need"]),
+                      .raisedAt = timeFromStored(stored[u"raisedAt"]),
+                      .resolvedAt = optionalTimeFromStored(stored[u"resolvedAt"]),
+                      .legacy = kStoredLegacy.from(stored[u"legacy"]),
+                      .mayHaveEnded = stored[u"mayHaveEnded"].toBool(),
+                      .witnesses = {witnesses.begin(), witnesses.end()}};
+    for (const auto& value : stored[u"entries"].toArray()) {
+        const QJsonObject entry = value.toObject();
+        alert.entries[entry[u"channel"].toString()] = {.got = kStoredGot.from(entry[u"got"]),
+                                                       .wantsResolution =
+                                                           entry[u"wantsResolution"].toBool(),
+                                                       .failures = entry[u"failures"].toInt(),
+                                                       .dueAt = timeFromStored(entry[u"dueAt"]),
+                                                       .attemptBy = entry[u"attemptBy"].toString()};
+    }
+    return alert;
+}
+
+QJsonObject storedSender(const QString& id, const AlertSender& sender)
+{
+    QJsonArray channels;
+    for (const AlertChannel& channel : sender.channels) {
+        channels.append(QJsonObject{{u"id"_qs, channel.id},
+                                    {u"resolutions"_qs, kStoredResolutions.of(channel.resolutions)},
+                                    {u"isSaved"_qs, channel.isSaved}});
+    }
+    return {{u"id"_qs, id},
+            {u"channels"_qs, channels},
+            {u"isWatcher"_qs, sender.isWatcher},
+            {u"reportsUpdates"_qs, sender.reportsUpdates},
+            {u"hasLeft"_qs, sender.hasLeft},
+            {u"beatAt"_qs, storedTime(sender.beatAt)}};
+}
+
+AlertSender senderFromStored(const QJsonValue& stored)
+{
+    AlertSender sender{.isWatcher = stored[u"isWatcher"].toBool(),
+                       .reportsUpdates = stored[u"reportsUpdates"].toBool(),
+                       .hasLeft = stored[u"hasLeft"].toBool(),
+                       .beatAt = timeFromStored(stored[u"beatAt"])};
+    for (const auto& value : stored[u"channels"].toArray()) {
+        const QJsonObject channel = value.toObject();
+        sender.channels.push_back({.id = channel[u"id"].toString(),
+                                   .resolutions = kStoredResolutions.from(channel[u"resolutions"]),
+                                   .isSaved = channel[u"isSaved"].toBool()});
+    }
+    return sender;
+}
+
+OutboxAlert legacyAlert(const QJsonValue& stored)
+{
+    Need need = needFromStored(stored);
+    if (need.kind == Need::Kind::Updates) { // their severity was not stored, but never varied
+        need.severity = Severity::Info;
+    } else if (stored[u"isError"].toBool()) {
+        need.severity = Severity::Error;
+    }
+    if (const auto since = fromIso(stored[u"since"].toString())) {
+        need.since = *since;
+    }
+    return {.key = legacyKey(need),
+            .need = need,
+            .raisedAt = need.since.value_or(TimePoint{}),
+            .legacy = stored[u"isOwed"].toBool() ? OutboxAlert::Legacy::OwedToWebhook
+                                                 : OutboxAlert::Legacy::Sent};
+}
+
+void rememberLegacy(Outbox& outbox, Need need)
+{
+    need.cluster = ClusterId{need.id.section(u'/', 0, 0)};
+    const QString event = eventOf(need);
+    if (std::ranges::none_of(outbox.alerts, [&event](const OutboxAlert& alert) {
+            return eventOf(alert.need) == event;
+        })) {
+        outbox.alerts.push_back(
+            {.key = event, .need = std::move(need), .legacy = OutboxAlert::Legacy::OnlyIdKnown});
+    }
+}
+
+} // namespace
+
+QString outboxText(const Outbox& outbox)
+{
+    QJsonArray alerts;
+    for (const OutboxAlert& alert : outbox.alerts) {
+        alerts.append(storedAlert(alert));
+    }
+    QJsonArray senders;
+    for (const auto& [id, sender] : outbox.senders) {
+        senders.append(storedSender(id, sender));
+    }
+    const QJsonObject dropped{{u"total"_qs, outbox.dropped.total},
+                              {u"lastAt"_qs, storedTime(outbox.dropped.lastAt)},
+                              {u"untold"_qs, outbox.dropped.untold},
+                              {u"titles"_qs, QJsonArray::fromStringList(outbox.dropped.titles)},
+                              {u"toldAt"_qs, storedTime(outbox.dropped.toldAt)}};
+    const QJsonObject all{
+        {u"alerts"_qs, alerts}, {u"senders"_qs, senders}, {u"dropped"_qs, dropped}};
+    return QString::fromUtf8(QJsonDocument(all).toJson(QJsonDocument::Compact));
+}
+
+std::optional<Outbox> outboxFrom(const QString& text)
+{
+    const QJsonDocument stored = QJsonDocument::fromJson(text.toUtf8());
+    if (!stored[u"alerts"].isArray()) {
+        return std::nullopt;
+    }
+    const QJsonValue dropped = stored[u"dropped"];
+    Outbox outbox{.dropped = {.total = dropped[u"total"].toInt(),
+                              .lastAt = timeFromStored(dropped[u"lastAt"]),
+                              .untold = dropped[u"untold"].toInt(),
+                              .titles = dropped[u"titles"].toVariant().toStringList(),
+                              .toldAt = timeFromStored(dropped[u"toldAt"])}};
+    for (const auto& alert : stored[u"alerts"].toArray()) {
+        outbox.alerts.push_back(alertFromStored(alert));
+    }
+    for (const auto& sender : stored[u"senders"].toArray()) {
+        outbox.senders[sender.toObject().value(u"id").toString()] = senderFromStored(sender);
+    }
+    return outbox;
+}
+
+Outbox legacyOutbox(const QString& open, const QString& told, const QString& stopTold)
+{
+    Outbox outbox;
+    for (const auto& alert : QJsonDocument::fromJson(open.toUtf8())[u"alerts"].toArray()) {
+        outbox.alerts.push_back(legacyAlert(alert));
+    }
+    for (const QString& id : QJsonDocument::fromJson(told.toUtf8()).object().keys()) {
+        rememberLegacy(outbox, {.id = id, .kind = Need::Kind::Certificate});
+    }
+    constexpr qsizetype kHashDigits = 64; // the stop's event was followed by a hash of the channels
+    if (stopTold.size() > kHashDigits) {
+        const QString event = stopTold.chopped(kHashDigits);
+        rememberLegacy(outbox, {.id = event.section(u'\n', 0, 0),
+                                .kind = Need::Kind::Run,
+                                .text = event.section(u'\n', 1)});
+    }
+    return outbox;
+}
+
+QString legacyKey(const Need& need)
+{
+    return QString::fromLatin1(
+        QCryptographicHash::hash(toJson(Alert{need}), QCryptographicHash::Sha256).toHex());
+}
+
+} // namespace quorate::service
