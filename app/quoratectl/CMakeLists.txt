@@ -64,6 +64,7 @@ quorate_library(NAME quoratectl
     Signals.cpp
     Signals.h
     TerminalPrompter.cpp
+    UndoneWork.cpp
   ALONE Arguments.cpp # the only source that includes CLI11, which is slow to compile
   LINKS quorate::service quorate::report quorate::certificate quorate::metering_store quorate::metering_report
     quorate::language quorate::log

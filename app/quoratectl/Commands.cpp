@@ -56,6 +56,7 @@ Handler inSession(std::function<void(Session&)> start)
         auto services = service::Services::open(options);
         if (!services) {
             sayError(services.error(), arguments.json());
+            alertWithoutStore(arguments, services.error());
             return exitCodeOf(services.error(), arguments.command());
         }
         Session session(arguments, **services);

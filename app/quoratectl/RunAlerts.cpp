@@ -2,9 +2,13 @@
 #include "app/quoratectl/RunAlerts.h"
 
 #include "app/quoratectl/Commands.h"
+#include "app/quoratectl/UndoneWork.h"
+#include "core/service/alert/Alerts.h"
 #include "core/service/alert/Webhook.h"
 
+#include <QCoreApplication>
 #include <QTimer>
+#include <QUuid>
 
 namespace quorate::ctl {
 namespace {
@@ -12,16 +16,20 @@ namespace {
 constexpr Millis kHurriedAlert = Seconds(2); ///< `run cancel --now` must end within 5 s
 
 /// A server has no window to configure alerts in, and no keychain for a webhook.
-Result<void> useAlertVariables(service::Alerts& alerts)
+service::AlertSettings alertVariables()
 {
     const QString webhook = qEnvironmentVariable("QUORATE_ALERT_WEBHOOK");
-    const service::AlertSettings given{
-        .command = qEnvironmentVariable("QUORATE_ALERT_COMMAND"),
-        .webhook = webhook,
-        .format = service::webhookFormatAt(webhook).value_or(service::WebhookFormat::Generic),
-        .routingKey = qEnvironmentVariable("QUORATE_ALERT_ROUTING_KEY")};
-    return given.command.isEmpty() && webhook.isEmpty() ? Result<void>()
-                                                        : alerts.useSettings(given);
+    return {.command = qEnvironmentVariable("QUORATE_ALERT_COMMAND"),
+            .webhook = webhook,
+            .format = service::webhookFormatAt(webhook).value_or(service::WebhookFormat::Generic),
+            .routingKey = qEnvironmentVariable("QUORATE_ALERT_ROUTING_KEY")};
+}
+
+Result<void> useAlertVariables(service::Alerts& alerts)
+{
+    const service::AlertSettings given = alertVariables();
+    return given.command.isEmpty() && given.webhook.isEmpty() ? Result<void>()
+                                                              : alerts.useSettings(given);
 }
 
 Result<void> checkAlertChannel(const service::AlertSettings& settings)
@@ -59,6 +67,55 @@ void sendTestAlert(Session& session)
     });
 }
 
+/// The alerts of one command.
+class Announcer final : public QObject {
+public:
+    explicit Announcer(Session& session)
+        : QObject(&session)
+        , m_session(session)
+    {}
+
+    void announce(const service::RunViewPtr& before, const service::RunViewPtr& now)
+    {
+        m_run = now;
+        alerts(now->waitsUntil && !before).announce(before, now);
+    }
+
+    /// Reports work that is left undone, or resolves the earlier reports.
+    Async<bool> conclude(int code, const std::optional<Error>& error)
+    {
+        // Updates that only may be security fixes are not known to be undone work.
+        if (code == kDone || (error && error->code == u"updates-unclassified")) {
+            for (const QString& id : doneWorkOf(m_session)) {
+                alerts().resolve(id);
+            }
+            return alerts().delivered();
+        }
+        const bool hasRunAlerted = !error && m_run && m_run->phase != run::RunPhase::Succeeded;
+        const auto need = hasRunAlerted ? std::nullopt : undoneWorkOf(m_session, error);
+        if (!need) {
+            return ready<bool>(true);
+        }
+        alerts().raise(*need);
+        return alerts().delivered();
+    }
+
+private:
+    /// Set up on first use, so that other commands leave the keychain alone.
+    service::Alerts& alerts(bool isUnattended = false)
+    {
+        service::Alerts& alerts = m_session.services().runAlerts();
+        if (!std::exchange(m_isSetUp, true)) {
+            setUpAlerts(m_session, alerts, isUnattended).or_else(warnOfAlerts);
+        }
+        return alerts;
+    }
+
+    Session& m_session;
+    service::RunViewPtr m_run;
+    bool m_isSetUp = false;
+};
+
 } // namespace
 
 Result<void> setUpAlerts(Session& session, service::Alerts& alerts, bool isUnattended)
@@ -73,17 +130,31 @@ Result<void> setUpAlerts(Session& session, service::Alerts& alerts, bool isUnatt
 
 void announceRuns(Session& session)
 {
-    // Set up on first use, so that other commands leave the keychain alone.
-    auto announce = [&session, isSetUp = false](const service::RunViewPtr& before,
-                                                const service::RunViewPtr& now) mutable {
-        service::Alerts& alerts = session.services().runAlerts();
-        if (!std::exchange(isSetUp, true)) {
-            setUpAlerts(session, alerts, now->waitsUntil && !before).or_else(warnOfAlerts);
-        }
-        alerts.announce(before, now);
-    };
-    QObject::connect(&session.services().runs(), &service::RunService::runDriven, &session,
-                     announce);
+    auto* announcer = new Announcer(session);
+    QObject::connect(&session.services().runs(), &service::RunService::runDriven, announcer,
+                     &Announcer::announce);
+    if (isUnattendedWork(session.arguments())) {
+        session.setLastStep(std::bind_front(&Announcer::conclude, announcer));
+    }
+}
+
+void alertWithoutStore(const Arguments& arguments, const Error& error)
+{
+    const service::AlertSettings settings = alertVariables();
+    if (!isUnattendedWork(arguments) || !service::checkAlertSettings(settings)) {
+        return;
+    }
+    const auto clock = std::make_shared<const SystemClock>();
+    service::Alert alert{.need = undoneWork(arguments, error),
+                         .key = QUuid::createUuid().toString(QUuid::Id128)};
+    alert.need.id = service::undoneWorkId({}, arguments.command());
+    alert.need.since = clock->now();
+    service::Courier courier(clock);
+    deliver(courier.send(alert, settings, {}), &courier, [](const Result<bool>& sent) {
+        sent.or_else(warnOfAlerts);
+        QCoreApplication::quit();
+    });
+    QCoreApplication::exec();
 }
 
 void endAfterAlerts(Session& session, int code)

@@ -8,8 +8,10 @@ namespace quorate::ctl {
 /// Applies QUORATE_ALERT_*, and warns if an alert is not sent or unattended work has no channel.
 [[nodiscard]] Result<void> setUpAlerts(Session& session, service::Alerts& alerts,
                                        bool isUnattended = true);
-/// Sends alerts for the runs that this process comes to drive.
+/// Sends alerts for the runs that this process comes to drive, and for work left undone.
 void announceRuns(Session& session);
+/// Makes one attempt to report unattended work that `error` has kept from opening the data folder.
+void alertWithoutStore(const Arguments& arguments, const Error& error);
 /// Ends the session once those alerts have been sent.
 void endAfterAlerts(Session& session, int code);
 [[nodiscard]] Commands alertCommands();

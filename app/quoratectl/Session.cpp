@@ -79,16 +79,26 @@ std::vector<QByteArray> Session::acceptedFingerprints() const
 
 void Session::end(int code)
 {
-    if (!m_ended) {
-        m_ended = true;
-        m_progress.show({});
-        QCoreApplication::exit(code == kDone && m_hasDoubt ? kCouldNotTell : code);
+    if (std::exchange(m_ended, true)) {
+        return;
     }
+    m_progress.show({});
+    const int exitCode = code == kDone && m_hasDoubt ? kCouldNotTell : code;
+    if (!m_lastStep) {
+        QCoreApplication::exit(exitCode);
+        return;
+    }
+    deliver(m_lastStep(code, m_error), this,
+            [exitCode](const Result<bool>&) { QCoreApplication::exit(exitCode); });
 }
 
 void Session::endWith(const Error& error)
 {
+    if (m_ended && m_lastStep) { // the result has been printed
+        return;
+    }
     sayError(error, m_arguments.json());
+    m_error = error;
     end(exitCodeOf(error, m_arguments.command()));
 }
 

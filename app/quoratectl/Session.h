@@ -54,6 +54,9 @@ public:
     [[nodiscard]] Progress& progress() { return m_progress; }
     /// The command leaves a question open, so its success becomes kCouldNotTell.
     void noteDoubt() { m_hasDoubt = true; }
+    /// `end` calls it with the error of `endWith`, and exits once it has resolved.
+    using LastStep = std::function<Async<bool>(int code, const std::optional<Error>& error)>;
+    void setLastStep(LastStep step) { m_lastStep = std::move(step); }
     void end(int code);
     /// Prints the error (as JSON with --json) and ends the session.
     void endWith(const Error& error);
@@ -90,6 +93,8 @@ private:
     std::optional<ClusterId> m_used; ///< set by `withCluster`
     std::vector<service::HostReport> m_hostReports;
     Progress m_progress{m_arguments.json()};
+    LastStep m_lastStep;
+    std::optional<Error> m_error;
     bool m_hasDoubt = false;
     bool m_ended = false;
 };

@@ -18,6 +18,7 @@ quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 
     SameNameTest.cpp
     StatusTest.cpp
     TasksTest.cpp
+    UndoneWorkTest.cpp
     UpdatesTest.cpp
     UpgradeTest.cpp
   LINKS quorate::ctl_driver quorate::report quorate::service quorate::transport_support Qt6::Sql
