@@ -85,6 +85,12 @@ procedure::InspectionRequest inspectionRequest(const procedure::Plan& plan, cons
     return request;
 }
 
+procedure::InspectionRequest inspectionFrom(const procedure::Plan& plan, const NodeId& node,
+                                            int first)
+{
+    return inspectionRequest(plan, node, [first](int index) { return index >= first; });
+}
+
 std::vector<procedure::CheckResult> compareInventories(const NodeId& node,
                                                        const std::optional<QStringList>& before,
                                                        const std::optional<QStringList>& after)

@@ -19,6 +19,9 @@ inline constexpr QLatin1String kMissingItem("missing:"); ///< followed by the it
 [[nodiscard]] procedure::InspectionRequest
 inspectionRequest(const procedure::Plan& plan, const NodeId& node,
                   const std::function<bool(int)>& isWanted = {});
+/// Likewise for the step with the index `first` and all later ones.
+[[nodiscard]] procedure::InspectionRequest inspectionFrom(const procedure::Plan& plan,
+                                                          const NodeId& node, int first);
 
 /// A failed result "missing:ITEM" for each item that is gone, or else one result "inventory".
 [[nodiscard]] std::vector<procedure::CheckResult>

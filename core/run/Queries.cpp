@@ -62,14 +62,23 @@ bool sharesPoll(const RunState& state)
            && state.stageSince < state.limitFrom;
 }
 
-std::optional<TimePoint> earlyCheckAt(const procedure::Plan& plan, const RunState& state)
+std::optional<TimePoint> stableAt(const procedure::Plan& plan, const RunState& state)
 {
     const std::optional<TimePoint>& greenSince = state.live.memory.back.greenSince;
-    if (state.engine < EngineVersion::ChecksEarly || !state.watch.inspects || !greenSince
+    if (!greenSince) {
+        return std::nullopt;
+    }
+    return *greenSince + std::max(plan.stabilisation, plan.greenInterval);
+}
+
+std::optional<TimePoint> earlyCheckAt(const procedure::Plan& plan, const RunState& state)
+{
+    const std::optional<TimePoint> stable = stableAt(plan, state);
+    if (state.engine < EngineVersion::ChecksEarly || !state.watch.inspects || !stable
         || state.phase != RunPhase::Running || state.stage != Stage::WaitBack) {
         return std::nullopt;
     }
-    return *greenSince + std::max(plan.stabilisation, plan.greenInterval) - detail::kEarlyCheckLead;
+    return *stable - detail::kEarlyCheckLead;
 }
 
 } // namespace quorate::run

@@ -21,6 +21,8 @@ inline constexpr Millis kUnplannedSilence = Seconds(10);
 [[nodiscard]] bool isHandingOver(const procedure::Plan& plan, const RunState& state, TimePoint now);
 /// Whether the step uses the poll of the one before it, which has only checked or was skipped.
 [[nodiscard]] bool sharesPoll(const RunState& state);
+/// When the node that is waited for will have been healthy long enough; nullopt while it is not.
+[[nodiscard]] std::optional<TimePoint> stableAt(const procedure::Plan& plan, const RunState& state);
 /// From when a poll starts the checks of the next host; nullopt while no node stabilises.
 [[nodiscard]] std::optional<TimePoint> earlyCheckAt(const procedure::Plan& plan,
                                                     const RunState& state);

@@ -45,11 +45,6 @@ int nextAction(const procedure::Plan& plan, const RunState& state)
     return index;
 }
 
-procedure::InspectionRequest requestFrom(const procedure::Plan& plan, const NodeId& node, int first)
-{
-    return inspectionRequest(plan, node, [first](int index) { return index >= first; });
-}
-
 } // namespace
 
 void checkNextHostEarly(Flow& flow)
@@ -79,7 +74,7 @@ void checkNextHostEarly(Flow& flow)
         || disturbedBy(plan, next) != std::vector{node}) {
         return;
     }
-    early = EarlyCheck{.request = requestFrom(plan, node, next),
+    early = EarlyCheck{.request = inspectionFrom(plan, node, next),
                        .serial = state.serial,
                        .askedAt = flow.now(),
                        .bootId = self->bootId};
@@ -124,7 +119,7 @@ std::optional<procedure::Inspection> takeEarlyResult(Flow& flow, const NodeId& n
 {
     const auto early = std::exchange(flow.state().watch.early, std::nullopt);
     if (!early || effectsOf(flow.step()).reboots
-        || early->request != requestFrom(flow.plan(), node, flow.state().current)) {
+        || early->request != inspectionFrom(flow.plan(), node, flow.state().current)) {
         return std::nullopt;
     }
     const bool isFresh = !early->hasLapsed && flow.now() - early->askedAt <= kEarlyCheckAgeMax;

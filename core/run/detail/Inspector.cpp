@@ -87,6 +87,14 @@ bool hasDisturbedAny(const procedure::Plan& plan, const RunState& state)
     return false;
 }
 
+procedure::InspectionRequest inspectionOfDone(const procedure::Plan& plan, const RunState& state,
+                                              const NodeId& node)
+{
+    return inspectionRequest(plan, node, [&state](int index) {
+        return progressAt(state, index).state == StepState::Done;
+    });
+}
+
 } // namespace
 
 /// An outage, or an upgrade from a repository, begins only if all of its nodes can come back.
@@ -232,10 +240,9 @@ void Inspector::begin(Stage stage, const NodeId& node)
 void Inspector::ask(Millis after)
 {
     const bool isBack = m_state.stage == Stage::Compare;
-    procedure::InspectionRequest request = inspectionRequest(m_plan, m_watch.asked, [&](int index) {
-        return isBack ? progressAt(m_state, index).state == StepState::Done
-                      : index >= m_state.current;
-    });
+    procedure::InspectionRequest request =
+        isBack ? inspectionOfDone(m_plan, m_state, m_watch.asked)
+               : inspectionFrom(m_plan, m_watch.asked, m_state.current);
     request.moment = isBack && unprovedRepairs().isEmpty() ? Moment::After : Moment::Before;
     m_flow.request(effect::Inspect{std::move(request), m_state.serial, after});
 }
@@ -307,12 +314,7 @@ void Inspector::judgeAfter(const procedure::Inspection& found)
     });
     Results results =
         isSilent ? Results() : compareInventories(node, host.inventory, found.inventory);
-    excuseStopped(inspectionRequest(m_plan, node,
-                                    [this](int index) {
-                                        return progressAt(m_state, index).state == StepState::Done;
-                                    })
-                      .acts,
-                  results);
+    excuseStopped(inspectionOfDone(m_plan, m_state, node).acts, results);
     const bool defers = awaitsCleanup(node) && std::ranges::any_of(results, &CheckResult::blocks);
     for (CheckResult& result : results) {
         result.outcome = defers ? CheckOutcome::NotVerified : result.outcome;

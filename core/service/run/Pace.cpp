@@ -70,21 +70,20 @@ TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
     if (state.stage != run::Stage::WaitBack && state.stage != run::Stage::WaitReady) {
         return usual;
     }
-    const std::optional<TimePoint>& greenSince = state.live.memory.back.greenSince;
+    const std::optional<TimePoint> stableAt = run::stableAt(plan, state);
     const procedure::PlanStep& step = run::stepAt(plan, state.current);
     const bool isAwaited = step.node.value_or(node.id) == node.id;
-    if (!greenSince && !isAwaited && !hasAwaitedAnswered(step, state)) {
+    if (!stableAt && !isAwaited && !hasAwaitedAnswered(step, state)) {
         return std::max(usual, answeredAt + kUndisturbedPause);
     }
-    if (!greenSince) {
+    if (!stableAt) {
         return answeredAt - state.stageSince < kEagerPeriod ? answeredAt + kEagerPause : usual;
     }
-    const TimePoint stableAt = *greenSince + std::max(plan.stabilisation, plan.greenInterval);
-    if (askedAt >= stableAt) {
+    if (askedAt >= *stableAt) {
         return usual;
     }
     if (isAwaited) {
-        return std::min(std::max(usual, askedAt + kStabilisingInterval), stableAt);
+        return std::min(std::max(usual, askedAt + kStabilisingInterval), *stableAt);
     }
     // The other nodes are polled afresh before the next one leaves.
     return std::max(usual, answeredAt + kPeerPause);
