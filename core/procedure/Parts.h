@@ -31,7 +31,8 @@ struct StepData {
 
 /// The nodes of an `each` or `on-nodes` block.
 struct NodeChoice {
-    enum class Which { All, First, Others, Leader, Followers, Named };
+    /// `Chosen` is the default of a block: all nodes, unless the operator has chosen some.
+    enum class Which { All, First, Others, Leader, Followers, Named, Chosen };
     Which which = Which::All;
     QString named{};  ///< the parameter that names the node
     QString except{}; ///< a parameter that names a node to leave out

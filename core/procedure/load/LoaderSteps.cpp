@@ -346,6 +346,8 @@ NodeChoice StepReader::nodeChoice(yaml::MapReader& in)
     if (in.textOr(word("nodes"), {}).startsWith(u'$')) {
         choice.which = NodeChoice::Which::Named;
         choice.named = nodeParameter(in, word("nodes"));
+    } else if (!in.has(word("nodes"))) {
+        choice.which = NodeChoice::Which::Chosen;
     } else {
         const qsizetype index = words.indexOf(in.choiceOr(word("nodes"), words, words.first()));
         choice.which = NodeChoice::Which(std::max<qsizetype>(index, 0));

@@ -137,7 +137,41 @@ Result<Text> unmetRequirement(const Requirements& needs, const ClusterSnapshot& 
     return Text();
 }
 
+/// Whether the block needs its nodes for what they are, whichever ones the run is about.
+bool isClusterWide(const Block& block)
+{
+    const NodeChoice& choice = block.nodes;
+    return block.kind == BlockKind::OnNodes
+           && (choice.which != Which::Chosen || !choice.role.isEmpty() || !choice.fact.isEmpty()
+               || std::ranges::count(block.steps, When::Leader, &StepTemplate::when) > 0);
+}
+
+/// Whether the block has a part in a cleanup task or a value, which another block may share.
+bool passesOn(const Block& block)
+{
+    return block.kind == BlockKind::OnNodes
+           && std::ranges::any_of(block.steps, [](const StepTemplate& step) {
+                  return step.opensObligation || step.closesObligation
+                         || !step.data.capture.isEmpty();
+              });
+}
+
+bool stopsAllNodes(const Block& block)
+{
+    return block.kind == BlockKind::Outage || block.kind == BlockKind::Spread;
+}
+
 } // namespace
+
+bool keepsToChosen(const Block& block, const Procedure& procedure)
+{
+    // The order of an upgrade is no choice: it lacks the nodes that are on the target version.
+    if (procedure.needsPackage || !procedure.targetFrom.isEmpty() || isClusterWide(block)
+        || std::ranges::any_of(procedure.blocks, stopsAllNodes)) {
+        return false;
+    }
+    return !passesOn(block) || std::ranges::none_of(procedure.blocks, isClusterWide);
+}
 
 Result<std::vector<NodeId>> chooseNodes(const NodeChoice& choice, const Plan& plan,
                                         const ClusterSnapshot& snapshot,

@@ -12,6 +12,9 @@ namespace quorate::procedure::detail {
                                                       const ClusterSnapshot& snapshot,
                                                       const ParameterValues& parameters);
 
+/// Whether an `on-nodes` block leaves out the nodes that the operator has not chosen.
+[[nodiscard]] bool keepsToChosen(const Block& block, const Procedure& procedure);
+
 /// Checks the procedure's `requires`. Errors: "wrong-cluster", "nodes-unknown".
 [[nodiscard]] Result<void> judgeRequirements(const Procedure& procedure,
                                              const ClusterSnapshot& snapshot);

@@ -77,24 +77,29 @@ private:
             return false;
         }
         const int group = block.kind == BlockKind::EachNode ? m_groups + 1 : 0;
+        std::set<NodeId> seen;
+        for (auto node = nextRecordedNode(); node && seen.insert(*node).second;
+             node = nextRecordedNode()) {
+            addIfRecorded(span, block, *node, group);
+        }
+        return true;
+    }
+
+    void addIfRecorded(Span span, const Block& block, const NodeId& node, int group)
+    {
         const auto fits = [group](const PlanStep& made, const PlanStep& recorded) {
             return isSameWork(made, recorded) && made.title == recorded.title
                    && recorded.group == group;
         };
-        std::set<NodeId> seen;
-        for (auto node = nextRecordedNode(); node && seen.insert(*node).second;
-             node = nextRecordedNode()) {
-            const auto first = std::ssize(m_plan.steps);
-            const std::vector<ObligationSpec> tasks = m_plan.obligations;
-            within(span, block, node);
-            if (m_plan.steps.size() > m_input.recorded->size()
-                || !std::equal(m_plan.steps.begin() + first, m_plan.steps.end(),
-                               m_input.recorded->begin() + first, fits)) {
-                m_plan.steps.resize(std::size_t(first));
-                m_plan.obligations = tasks;
-            }
+        const auto first = std::ssize(m_plan.steps);
+        const std::vector<ObligationSpec> tasks = m_plan.obligations;
+        within(span, block, node);
+        if (m_plan.steps.size() > m_input.recorded->size()
+            || !std::equal(m_plan.steps.begin() + first, m_plan.steps.end(),
+                           m_input.recorded->begin() + first, fits)) {
+            m_plan.steps.resize(std::size_t(first));
+            m_plan.obligations = tasks;
         }
-        return true;
     }
 
     std::vector<NodeId> noted(const Result<std::vector<NodeId>>& nodes)
@@ -170,8 +175,13 @@ private:
         m_inEach = true;
         if (const Span span = m_span == Span::Outage ? Span::Outage : Span::Nodes;
             !followsRecord(block, span)) {
+            const bool isNarrow = keepsToChosen(block, m_procedure);
             for (const NodeId& node : chosen(block.nodes)) {
-                within(span, block, node);
+                if (!isNarrow || std::ranges::count(m_plan.order, node) > 0) {
+                    within(span, block, node);
+                } else if (nextRecordedNode() == node) { // up to 0.5, a plan had these steps
+                    addIfRecorded(span, block, node, 0);
+                }
             }
         }
         m_inEach = false;

@@ -64,6 +64,16 @@ constexpr auto kAppSpread = R"(steps:
         - {do: wait-all-ready, title: Wait, expected: 10 min, limit: 1 h}
 )";
 
+constexpr auto kAppReading = R"(needs-package: false
+steps:
+  - on-nodes:
+      steps:
+        - {do: run, action: read, title: Read, limit: 2 min}
+  - on-nodes: # again
+      steps:
+        - {do: run, action: read, title: Verify, limit: 2 min}
+)";
+
 Result<procedure::Procedure> appProcedure(const char* steps, const TextEdits& edits)
 {
     procedure::SystemActions app{.sha256 = QByteArray(32, 'd')};
@@ -98,6 +108,12 @@ Result<procedure::Procedure> outageProcedure(const TextEdits& edits)
 Result<procedure::Procedure> spreadProcedure(const TextEdits& edits)
 {
     return appProcedure(kAppSpread, edits);
+}
+
+Result<procedure::Procedure> readingProcedure(TextEdits edits)
+{
+    edits.insert(edits.end(), {{"versions:", "# versions:"}, {"parameters:", "# parameters:"}});
+    return appProcedure(kAppReading, edits);
 }
 
 ClusterSnapshot appSnapshot(int nodes)

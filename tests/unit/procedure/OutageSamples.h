@@ -14,6 +14,8 @@ using TextEdits = std::vector<std::pair<const char*, const char*>>;
 [[nodiscard]] Result<procedure::Procedure> outageProcedure(const TextEdits& edits = {});
 /// A guided installation on the first node, which the product passes on to the others.
 [[nodiscard]] Result<procedure::Procedure> spreadProcedure(const TextEdits& edits = {});
+/// Installs nothing. It reads on each node, and then verifies on each.
+[[nodiscard]] Result<procedure::Procedure> readingProcedure(TextEdits edits = {});
 
 /// node-1 to node-N on 14.1.0. node-1 leads and is a front end; the others are back ends.
 [[nodiscard]] ClusterSnapshot appSnapshot(int nodes = 3);

@@ -3,6 +3,7 @@
 #include "core/domain/ControlPlane.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/plan/Methods.h"
+#include "core/procedure/plan/RecordedPlan.h"
 #include "tests/support/Test.h"
 #include "tests/unit/procedure/OutageSamples.h"
 #include "tests/unit/procedure/Samples.h"
@@ -44,6 +45,50 @@ std::string nodesAt(const Result<procedure::Plan>& plan, const char* title)
 bool warnsOf(const procedure::Plan& plan, const char* id)
 {
     return std::ranges::count(plan.warnings, key(id), &procedure::PlanWarning::id) == 1;
+}
+
+Result<procedure::Plan> planForSecondNode(const TextEdits& edits)
+{
+    procedure::PlanOptions options;
+    options.nodes = {NodeId{key("node-2")}};
+    return readingProcedure(edits).and_then([&options](const procedure::Procedure& procedure) {
+        return procedure::makePlan(procedure, appSnapshot(), std::nullopt, options);
+    });
+}
+
+TEST(ChosenNodes, LimitABlockUnlessItNeedsOtherNodes)
+{
+    const auto verified = [](const TextEdits& edits) {
+        return nodesAt(planForSecondNode(edits), "Verify");
+    };
+    EXPECT_EQ(verified({}), "node-2");
+    EXPECT_EQ(verified({{"# again", "\n      nodes: all"}}), "node-2 node-1 node-3");
+    EXPECT_EQ(verified({{"# again", "\n      nodes: leader"}}), "node-1");
+    EXPECT_EQ(verified({{"# again", "\n      role: back end"}}), "node-2 node-3");
+    EXPECT_EQ(verified({{"title: Verify", "when: leader, title: Verify"}}), "node-2 node-1 node-3");
+    EXPECT_EQ(nodesAt(planForSecondNode({{"# again", "\n      nodes: all"}}), "Read"), "node-2");
+}
+
+TEST(ChosenNodes, DoNotSeparateTheTwoEndsOfACleanupTask)
+{
+    TextEdits edits{{"checks: []", "checks: []\nobligations: [{id: held, title: Held}]"},
+                    {"title: Read", "opens: held, title: Read"},
+                    {"title: Verify", "closes: held, title: Verify"}};
+    EXPECT_EQ(nodesAt(planForSecondNode(edits), "Read"), "node-2");
+    edits.emplace_back("# again", "\n      nodes: all");
+    EXPECT_EQ(nodesAt(planForSecondNode(edits), "Read"), "node-2 node-1 node-3");
+}
+
+TEST(ChosenNodes, ARecordedPlanThatWentBeyondThemCanStillBeTakenOver)
+{
+    for (const TextEdits& edits : {TextEdits{}, TextEdits{{"# again", "\n      nodes: all"}}}) {
+        const auto recorded = planForSecondNode(edits);
+        ASSERT_TRUE(recorded);
+        EXPECT_EQ(nodesAt(procedure::detail::remakePlan(*recorded, *readingProcedure(),
+                                                        appSnapshot(), {}),
+                          "Verify"),
+                  nodesAt(recorded, "Verify"));
+    }
 }
 
 TEST(OutageLoader, NamesEachMistake)
