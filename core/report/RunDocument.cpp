@@ -121,7 +121,8 @@ void addAvailability(doc::Document& out, const run::Availability& shown)
 bool isLeftToSuccessor(const run::RunView& view, const run::StepView& step)
 {
     return view.phase == run::RunPhase::TakenOver && step.attempts > 0
-           && step.state == run::StepState::Skipped && step.endedAt == view.endedAt;
+           && (step.state == run::StepState::Running || step.state == run::StepState::Skipped)
+           && step.endedAt == view.endedAt;
 }
 
 doc::Table versionsTable(const run::RunView& view, const std::vector<detail::NodeLine>& nodes)

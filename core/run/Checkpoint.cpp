@@ -62,7 +62,24 @@ QJsonObject stepCheckpoint(const StepProgress& step)
                          {"startedAt", isoOrEmpty(step.startedAt)},
                          {"endedAt", isoOrEmpty(step.endedAt)},
                          {"onTarget", step.onTarget},
-                         {"leftOut", step.leftOut}});
+                         {"leftOut", step.leftOut},
+                         {"abandoned", step.isAbandoned},
+                         {"wasDone", step.wasDone}});
+}
+
+/// The steps after the current one that have been started ahead, or are to be repeated.
+QJsonArray laterCheckpoints(const RunState& state)
+{
+    QJsonArray steps;
+    for (int index = state.current + 1; index < std::ssize(state.steps); ++index) {
+        const StepProgress& step = detail::progressAt(state, index);
+        if (step.startedAt || step.wasDone) {
+            steps.append(sparseObject({{"step", index + 1},
+                                       {"startedAt", isoOrEmpty(step.startedAt)},
+                                       {"wasDone", step.wasDone}}));
+        }
+    }
+    return steps;
 }
 
 QJsonObject hostCheckpoint(const procedure::Plan& plan, const Watch& watch, const NodeId& node)
@@ -110,6 +127,7 @@ public:
         each("postponed", &CheckpointReader::readPostponement);
         m_state.current = -1;
         each("steps", &CheckpointReader::readStep);
+        each("later", &CheckpointReader::readLaterStep);
         each("cleanup", &CheckpointReader::readCleanup);
         each("hosts", &CheckpointReader::readHost);
         readPosition();
@@ -192,6 +210,8 @@ private:
         step.endedAt = time(in, "endedAt");
         step.onTarget = in.booleanOr("onTarget", false);
         step.leftOut = in.booleanOr("leftOut", false);
+        step.isAbandoned = in.booleanOr("abandoned", false);
+        step.wasDone = in.booleanOr("wasDone", false);
         require(step.state != StepState::Planned && step.startedAt
                     && (step.endedAt || step.state != StepState::Done),
                 "steps");
@@ -199,6 +219,22 @@ private:
         step.result = result != m_inherited.results.end() ? result->second
                       : step.endedAt                      ? Text::tr("Before the take-over")
                                                           : Text();
+    }
+
+    void readLaterStep(JsonReader& in)
+    {
+        const int index = count(in, "step", std::ssize(m_state.steps)) - 1;
+        if (!require(index > m_state.current, "later")) {
+            return;
+        }
+        StepProgress& step = m_state.steps[std::size_t(index)];
+        step.wasDone = in.booleanOr("wasDone", false);
+        step.startedAt = time(in, "startedAt");
+        const act::Command* command = commandIn(stepAt(plan(), index).act);
+        if (step.startedAt && require(command != nullptr && command->isParallel, "later")) {
+            step.state = StepState::Running;
+            step.attempts = 1;
+        }
     }
 
     void readCleanup(JsonReader& in)
@@ -331,6 +367,7 @@ QJsonObject checkpointOf(const procedure::Plan& plan, const RunState& state)
          {"postponed", arrayFrom(state.postponedAt, postponement)},
          {"steps",
           arrayFrom(std::span(state.steps.data(), std::size_t(state.current) + 1), stepCheckpoint)},
+         {"later", laterCheckpoints(state)},
          {"stage", toString(coarseStage(state))},
          {"tries", state.tries},
          {"generation", state.generation},

@@ -22,6 +22,7 @@ enum class EngineVersion {
     /// repeats an `on-one` block, and leaves an unhealthy node alone when it is cancelled.
     Verifies = 4,
     /// Checks the next host during a stabilisation, and judges the target by the last step's poll.
+    /// Records parallel jobs when they start, and never records a started action as skipped.
     ChecksEarly = 5,
     Current = ChecksEarly
 };

@@ -16,7 +16,7 @@ struct LookNow {
 }; ///< query every node now, in addition to regular polling
 struct Perform {
     /// The serial of an action that starts before its step. Nobody waits for the answer: the step
-    /// sends the same key again, and so finds the job.
+    /// finds the job by its key.
     static constexpr int kAhead = -1;
     ActTarget target;
     Act act;
@@ -103,13 +103,16 @@ QString toString(Stage stage);
 
 struct StepProgress {
     StepState state = StepState::Planned;
-    std::optional<TimePoint> startedAt;
-    std::optional<TimePoint> endedAt;
-    Text result;
+    std::optional<TimePoint> startedAt{};
+    std::optional<TimePoint> endedAt{};
+    Text result{};
     int attempts = 0;
     bool onTarget = false; ///< skipped because the node is already on the target version
     bool leftOut = false;  ///< skipped by a person
     QString output{};      ///< of its job, once that has ended
+    /// The run stopped following its action, which may still be in progress.
+    bool isAbandoned = false;
+    bool wasDone = false; ///< before the run went back to repeat it
     bool operator==(const StepProgress&) const = default;
 };
 

@@ -3,6 +3,7 @@
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Cancelling.h"
 #include "core/run/detail/Captured.h"
+#include "core/run/detail/Parallel.h"
 #include "core/run/detail/Progress.h"
 
 #include <algorithm>
@@ -155,9 +156,23 @@ bool isReturnInDoubt(const Plan& plan, const RunState& state)
                    && !isInService(state, *state.nodeOut)));
 }
 
+/// Empty unless parallel jobs have yet to be collected.
+TextList waitForJobsText(const Plan& plan, const RunState& state)
+{
+    QStringList nodes;
+    for (const int index : detail::stepsStartedAhead(state)) {
+        nodes.append(detail::placeOf(plan, stepAt(plan, index)));
+    }
+    if (nodes.isEmpty()) {
+        return {};
+    }
+    return {Text::tr("Quorate will wait for the work that it has started on %1")
+                .arg(Text::list(nodes))};
+}
+
 Text cancelConsequence(const Plan& plan, const RunState& state)
 {
-    TextList parts;
+    TextList parts = waitForJobsText(plan, state);
     if (!state.nodesDown.empty()) {
         parts.append(Text::tr("Quorate will end the outage first"));
     }

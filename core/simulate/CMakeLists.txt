@@ -11,6 +11,7 @@ quorate_library(NAME simulate
     ModelRules.cpp
     ModelSteps.cpp
     Operator.cpp
+    RecordRule.cpp
     Scenarios.cpp
     Simulate.cpp
   LINKS quorate::run quorate::procedure)

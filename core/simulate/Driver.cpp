@@ -365,6 +365,9 @@ void Driver::startEffects(std::vector<run::Effect> effects)
             Result<OperationId> answer =
                 m_refusal ? fail(*m_refusal)
                           : m_cluster.perform(perform->target, perform->act, perform->key, m_now);
+            if (!m_refusal && m_cluster.operation(perform->key) != nullptr) {
+                m_recordRule.noteBegun(perform->key);
+            }
             const Millis delay = answer ? kLatency : kSilence;
             push({.at = m_now + delay,
                   .work = Work::Answer,
@@ -533,6 +536,9 @@ Outcome Driver::outcome()
     }
     if (m_state.phase == run::RunPhase::Succeeded) {
         std::ranges::move(ModelRules(m_cluster).checkSuccess(), std::back_inserter(out.violations));
+    }
+    if (m_recordRule.isBrokenBy(run::planOf(m_plan, m_state), m_state, m_cluster)) {
+        out.violations.push_back(QStringLiteral("wrong-record"));
     }
     checkRestored(out.violations);
     out.essence = m_cluster.essence();

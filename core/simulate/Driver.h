@@ -5,6 +5,7 @@
 #include "core/run/detail/Guards.h"
 #include "core/simulate/EarlyCheckRule.h"
 #include "core/simulate/Looks.h"
+#include "core/simulate/RecordRule.h"
 
 #include <limits>
 #include <memory>
@@ -138,6 +139,7 @@ private:
     TimePoint m_pollNext;      ///< the earliest regular time for the next poll
     std::optional<TimePoint> m_earlyPollAt;
     EarlyCheckRule m_earlyChecks;
+    RecordRule m_recordRule;
     int m_answered = 0; ///< serial of the last request answered
     int m_order = 0;
     qint64 m_events = 0;

@@ -143,6 +143,17 @@ TEST(Mutation, ActionRunsOnAllNodesWithoutOptingIn)
     EXPECT_TRUE(isFoundBySingleFaults(plan, {.inTurn = false}, "out-of-turn"));
 }
 
+TEST(Mutation, JobsThatStartAheadAreNotRecorded)
+{
+    const procedure::Plan& plan =
+        *std::ranges::find(test::systemPlans(), ProcedureId{QStringLiteral("etcd-upgrade")},
+                           &procedure::Plan::procedure);
+    const Scenario cancelled{.cancelAt = 0, .cancelAfter = Millis(1500)};
+    EXPECT_THAT(Driver(plan, kAll, cancelled).run().violations, testing::IsEmpty());
+    EXPECT_THAT(Driver(plan, {.records = false}, cancelled).run().violations,
+                testing::Contains(QStringLiteral("wrong-record")));
+}
+
 TEST(Systems, SeededFaultsAndCommandsBreakNoInvariant)
 {
     const int runs = std::max(qEnvironmentVariableIntValue("QUORATE_SIM_RUNS") / 10, 12);

@@ -146,7 +146,10 @@ bool waitsForPerson(const run::RunView& view, const run::StepView& step)
 {
     const bool waits = step.state == run::StepState::Waiting;
     if (view.phase == run::RunPhase::Paused) {
-        return waits || step.state == run::StepState::Running;
+        // The jobs that were started ahead go on by themselves.
+        const run::StepView* current = run::currentStep(view);
+        const bool isAhead = current != nullptr && current->id != step.id;
+        return waits || (step.state == run::StepState::Running && !isAhead);
     }
     return waits && step.kind == procedure::StepKind::Manual && !run::isEnded(view.phase);
 }

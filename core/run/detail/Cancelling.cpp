@@ -2,6 +2,7 @@
 #include "core/run/detail/Cancelling.h"
 
 #include "core/base/ShellQuote.h"
+#include "core/procedure/plan/PlannedUpdates.h"
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Spans.h"
 
@@ -89,6 +90,44 @@ std::vector<int> stepsOwed(const Plan& plan, const RunState& state)
     return owed;
 }
 
+/// Whether the step lets the host's package manager install updates.
+bool patchesHost(const PlanStep& step)
+{
+    const act::Command* command = commandIn(step.act);
+    return command != nullptr && command->takesNodeAway
+           && (procedure::takesUpdates(step.act)
+               || (command->affectsHost() && !effectsOf(step).reboots));
+}
+
+bool mayBeHalfInstalled(const Plan& plan, const RunState& state, const NodeId& node)
+{
+    for (int index = 0; index <= state.current; ++index) {
+        const PlanStep& step = stepAt(plan, index);
+        const bool patches = state.engine >= EngineVersion::ChecksEarly && patchesHost(step);
+        if (step.node == node && progressAt(state, index).state == StepState::Failed
+            && (effectsOf(step).changesSoftware() || patches)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+std::vector<ObligationView> abandonedActions(const Plan& plan, const RunState& state, TimePoint now)
+{
+    std::vector<ObligationView> tasks;
+    for (int index = 0; index < std::ssize(state.steps); ++index) {
+        if (const PlanStep& step = stepAt(plan, index); progressAt(state, index).isAbandoned) {
+            tasks.push_back(
+                {.id = kStepTask + step.id.value,
+                 .title = Text::tr("\"%1\" may still be in progress on %2; check its outcome")
+                              .arg(step.title, placeOf(plan, step)),
+                 .openedAt = now,
+                 .node = step.node});
+        }
+    }
+    return tasks;
+}
+
 } // namespace
 
 bool hasFailedWork(const Plan& plan, const RunState& state, const NodeId& node)
@@ -155,21 +194,16 @@ bool leavesNodeAlone(Flow& flow)
     return drop(unhealthy.arg(record->id.value));
 }
 
+Text outcomeUnknownText() { return Text::tr("The run was ended before the outcome was known"); }
+
 std::vector<ObligationView> tasksLeft(const Plan& plan, const RunState& state, TimePoint now)
 {
-    std::vector<ObligationView> tasks;
+    std::vector<ObligationView> tasks = abandonedActions(plan, state, now);
     if (state.engine < EngineVersion::Verifies) {
         return tasks;
     }
     for (const NodeId& node : plan.order) {
-        bool isHalfInstalled = false;
-        for (int index = 0; index <= state.current; ++index) {
-            if (const PlanStep& step = stepAt(plan, index);
-                step.node == node && effectsOf(step).changesSoftware()) {
-                isHalfInstalled =
-                    isHalfInstalled || progressAt(state, index).state == StepState::Failed;
-            }
-        }
+        const bool isHalfInstalled = mayBeHalfInstalled(plan, state, node);
         if (isHalfInstalled || std::ranges::count(state.watch.leftAlone, node) > 0) {
             tasks.push_back(
                 {.id = kRepairTask + node.value,

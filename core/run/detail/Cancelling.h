@@ -13,6 +13,9 @@ bool hasFailedInstall(const procedure::Plan& plan, const RunState& state, const 
 /// False if the step may go ahead.
 [[nodiscard]] bool leavesNodeAlone(Flow& flow);
 
+/// The result of a step whose action was still under way when its run ended.
+[[nodiscard]] Text outcomeUnknownText();
+
 /// What an operator has to do if the run ends now, apart from the procedure's own cleanup tasks.
 std::vector<ObligationView> tasksLeft(const procedure::Plan& plan, const RunState& state,
                                       TimePoint now);

@@ -2,7 +2,10 @@
 #include "core/run/detail/Commands.h"
 
 #include "core/run/HostChecks.h"
+#include "core/run/detail/Cancelling.h"
 #include "core/run/detail/Captured.h"
+#include "core/run/detail/Order.h"
+#include "core/run/detail/Parallel.h"
 #include "core/run/detail/Spans.h"
 
 #include <algorithm>
@@ -56,6 +59,36 @@ Result<void> checkOverride(const std::vector<CommandOffer>& offers, const QStrin
                     : Text::tr("You can override: %1").arg(offered.join(QStringLiteral(", "))));
 }
 
+/// Whether the current step's action has been sent, and is not known to have ended.
+bool isUnderWay(Flow& flow)
+{
+    const RunState& state = flow.state();
+    return state.engine >= EngineVersion::ChecksEarly
+           && flow.step().kind == procedure::StepKind::Act && flow.progress().attempts > 0
+           && flow.progress().state == StepState::Running && !state.newKey;
+}
+
+/// A step that has been started stays in the state in which this run last saw it.
+void leaveToSuccessor(Flow& flow, const QString& successor)
+{
+    RunState& state = flow.state();
+    const Text started = Text::tr("Started here. Run %1 has the result").arg(successor);
+    for (const int index : stepsStartedAhead(state)) {
+        state.steps[std::size_t(index)].result = started;
+    }
+    if (state.current < 0 || flow.progress().endedAt
+        || flow.progress().state == StepState::Failed) {
+        return;
+    }
+    if (flow.progress().attempts == 0) {
+        flow.finishStep(StepState::Skipped, Text::tr("Left to run %1").arg(successor));
+        return;
+    }
+    flow.finishStep(state.engine >= EngineVersion::ChecksEarly ? StepState::Running
+                                                               : StepState::Skipped,
+                    started);
+}
+
 } // namespace
 
 bool Commands::takeUp()
@@ -99,14 +132,7 @@ bool Commands::giveWay(const Error& refusal)
     if (refusal.requestId.isEmpty()) { // discarded, so nobody inherits the cleanup
         endNow(false);
     } else {
-        if (m_state.current >= 0 && !m_flow.progress().endedAt
-            && m_flow.progress().state != StepState::Failed) {
-            m_flow.finishStep(StepState::Skipped,
-                              (m_flow.progress().attempts > 0
-                                   ? Text::tr("Started here. Run %1 has the result")
-                                   : Text::tr("Left to run %1"))
-                                  .arg(refusal.requestId));
-        }
+        leaveToSuccessor(m_flow, refusal.requestId);
         m_state.lease = LeaseState::None;
         m_flow.finish(RunPhase::TakenOver);
         std::erase_if(m_state.obligations, std::mem_fn(&ObligationView::isOpen));
@@ -128,7 +154,8 @@ void repeatHandover(Flow& flow)
     RunState& state = flow.state();
     flow.progress() = {};
     --state.current;
-    const int attempts = std::exchange(flow.progress(), {}).attempts;
+    const int attempts = flow.progress().attempts;
+    resetForRepeat(state, state.current);
     flow.progress().attempts = attempts;
     for (auto& [node, host] : state.watch.hosts) {
         host.clearedAt = -1;
@@ -255,14 +282,8 @@ void Commands::endNow(bool isReplaced)
         if (last.state == StepState::Failed) {
             m_flow.finishStep(StepState::Failed, last.result);
         } else if (last.attempts > 0) {
-            m_flow.finishStep(StepState::Failed,
-                              Text::tr("The run was ended before the outcome was known"));
-            m_state.obligations.push_back(
-                {.id = kStepTask + m_flow.step().id.value,
-                 .title = Text::tr("\"%1\" may still be in progress on %2; check its outcome")
-                              .arg(m_flow.step().title, placeOf(m_plan, m_flow.step())),
-                 .openedAt = m_flow.now(),
-                 .node = m_flow.step().node});
+            m_flow.progress().isAbandoned = true;
+            m_flow.finishStep(StepState::Failed, outcomeUnknownText());
         } else {
             m_flow.finishStep(StepState::Skipped, Text::tr("The run was cancelled"));
         }
@@ -291,6 +312,7 @@ void Commands::cancelCommanded()
                 Text::tr("%1. Before that: %2").arg(m_state.attention->title, m_state.cause);
         }
         if (m_state.stage != Stage::Between) {
+            m_flow.progress().isAbandoned = m_flow.progress().isAbandoned || isUnderWay(m_flow);
             const bool hasFailed =
                 m_flow.progress().state == StepState::Failed || !m_state.attention;
             m_flow.finishStep(StepState::Failed,
@@ -372,11 +394,17 @@ void Commands::skipCommanded(const QString& by)
     const bool accepted =
         m_state.attention && m_state.attention->code == QLatin1String("warnings-not-accepted");
     m_state.attention.reset();
-    m_flow.progress().leftOut = !accepted;
-
+    StepProgress& progress = m_flow.progress();
+    progress.leftOut = !accepted;
+    progress.isAbandoned = isUnderWay(m_flow);
+    const Text failure = progress.result;
     m_flow.finishStep(accepted ? StepState::Done : StepState::Skipped,
                       accepted ? Text::tr("Warnings accepted by %1").arg(by)
                                : Text::tr("Skipped by %1").arg(by));
+    if (progress.state == StepState::Failed) {
+        progress.result =
+            Text::sentences({Text::tr("%1 let the run continue without it").arg(by), failure});
+    }
     m_flow.nextStep();
 }
 

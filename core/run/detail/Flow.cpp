@@ -8,6 +8,7 @@
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Goal.h"
 #include "core/run/detail/Inspector.h"
+#include "core/run/detail/Parallel.h"
 #include "core/run/detail/Silence.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/Timing.h"
@@ -27,11 +28,35 @@ bool hasFailedHook(const procedure::Plan& plan, const RunState& state)
     const auto& task = stepAt(plan, state.current).closesObligation;
     for (int index = state.current - 1; index >= 0 && stepAt(plan, index).closesObligation == task;
          --index) {
-        if (progressAt(state, index).state == StepState::Failed) {
+        const procedure::PlanStep& step = stepAt(plan, index);
+        const bool isOverridden =
+            state.engine >= EngineVersion::ChecksEarly && isHook(step.act)
+            && isHookSkipped(*commandIn(step.act), overridesFor(state, step.node));
+        if (progressAt(state, index).state == StepState::Failed && !isOverridden) {
             return true;
         }
     }
     return false;
+}
+
+/// How a step ends that the run passes over. It is skipped only if its action has never begun.
+StepState outcomeOfSkip(const procedure::Plan& plan, const RunState& state)
+{
+    const StepProgress& progress = progressAt(state, state.current);
+    if (state.engine < EngineVersion::ChecksEarly
+        || stepAt(plan, state.current).kind != StepKind::Act) {
+        return StepState::Skipped;
+    }
+    if (progress.attempts == 0) {
+        return progress.wasDone ? StepState::Done : StepState::Skipped;
+    }
+    if (progress.onTarget || (progress.wasDone && state.tries == 0 && !state.newKey)) {
+        return StepState::Done;
+    }
+    // A job gets a new key only after a failure. Without one, its node has no record of it.
+    const bool hasJobFailed = commandIn(stepAt(plan, state.current).act) != nullptr
+                              && (state.newKey || state.generation > 0);
+    return hasJobFailed || progress.leftOut ? StepState::Failed : StepState::Skipped;
 }
 
 } // namespace
@@ -63,6 +88,7 @@ void Flow::enterStage(Stage stage)
 
 void Flow::enterStep(int index)
 {
+    const bool isStartedAhead = std::ranges::count(stepsStartedAhead(m_state), index) > 0;
     m_state.current = index;
     m_state.attention.reset();
     m_state.limitFrom = m_at;
@@ -81,7 +107,11 @@ void Flow::enterStep(int index)
     if (!entered.startedAt) {
         entered.startedAt = m_at;
     }
-    lookIn(Stage::Look);
+    if (isStartedAhead) {
+        startProbe(Millis(0));
+    } else {
+        lookIn(Stage::Look);
+    }
 }
 
 /// Continues after a pause or an interruption. Anything that may have changed is queried again.
@@ -156,8 +186,11 @@ void Flow::leaseTaken()
 void Flow::finishStep(StepState outcome, const Text& result)
 {
     StepProgress& done = progress();
-    done.state = outcome;
+    done.state = outcome == StepState::Skipped ? outcomeOfSkip(m_plan, m_state) : outcome;
     done.result = result;
+    if (done.wasDone && done.state == StepState::Done && outcome == StepState::Skipped) {
+        done.result = Text::sentences({Text::tr("Completed earlier, and not repeated"), result});
+    }
     done.endedAt = m_at;
     if (!done.startedAt) {
         done.startedAt = m_at;
@@ -226,7 +259,8 @@ void Flow::nextStep()
     }
     const int count = static_cast<int>(m_plan.steps.size());
     for (int index = m_state.current + 1; index < count; ++index) {
-        if (m_state.phase == RunPhase::Cancelling && !isWantedWhenCancelling(index)) {
+        if (m_state.phase == RunPhase::Cancelling && !isWantedWhenCancelling(index)
+            && progressAt(m_state, index).state != StepState::Running) {
             m_state.current = index;
             finishStep(StepState::Skipped, Text::tr("The run was cancelled"));
             continue;
@@ -290,6 +324,15 @@ void Flow::noteObserved()
 
 void Flow::finish(RunPhase phase)
 {
+    for (const int index : stepsStartedAhead(m_state)) {
+        StepProgress& ahead = m_state.steps[std::size_t(index)];
+        ahead.endedAt = m_at;
+        if (phase != RunPhase::TakenOver) {
+            ahead.state = StepState::Failed;
+            ahead.result = outcomeUnknownText();
+            ahead.isAbandoned = true;
+        }
+    }
     m_state.phase = phase;
     m_state.endedAt = m_at;
     if (phase == RunPhase::Succeeded) {
@@ -408,6 +451,9 @@ void Flow::checkDeadline()
 /// needs either the step's retry policy or a person's command (which resets `tries` to 0).
 void Flow::foundNotDone()
 {
+    if (isUnconfirmedAhead(m_plan, m_state)) {
+        progress().attempts = 0; // the job never began, so the step is like any other
+    }
     if (m_state.newKey && m_state.tries > 0 && progress().state == StepState::Failed) {
         // The act failed, and nobody has asked for a retry.
         failOperation(makeError(ErrorKind::Server, {}, progress().result));
@@ -436,6 +482,9 @@ bool Flow::foundJob(ProbeOutcome outcome)
         && (outcome != ProbeOutcome::Failed || m_state.newKey)) {
         return false;
     }
+    if (isUnconfirmedAhead(m_plan, m_state)) {
+        m_state.tries = 1;
+    }
     // The details and the output of a job are kept under its key.
     m_state.operation = OperationId{keyOf(m_state, step())};
     m_state.newKey = false;
@@ -459,10 +508,10 @@ void Flow::failOperation(const Error& error)
     m_state.newKey = true;
     touch();
     const bool repeatable = failed.repeatable && failed.act && isRepeatable(*failed.act);
-    // A cancelled run does not repeat a restart or an installation that has failed.
-    const bool isGivenUp = m_state.engine >= EngineVersion::Verifies
-                           && m_state.phase == RunPhase::Cancelling && takesAway(failed)
-                           && !failed.closesObligation;
+    // A cancelled run does not repeat a restart, an installation or a parallel job that has failed.
+    const bool isGivenUp =
+        m_state.engine >= EngineVersion::Verifies && m_state.phase == RunPhase::Cancelling
+        && (takesAway(failed) || isAtParallelJob(m_plan, m_state)) && !failed.closesObligation;
     if (repeatable && !isGivenUp && m_state.tries < failed.retry.attemptsMax) {
         enterStage(Stage::RetryPause);
         m_state.retryAt = m_at + failed.retry.pause;

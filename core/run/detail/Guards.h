@@ -28,9 +28,10 @@ struct Guards {
     bool service = true;      ///< a node that is ready must also serve
     bool preflight = true;    ///< a node is disturbed only if it can come back
     bool earlyFresh =
-        true;           ///< … by an early check only if that is recent, and nothing came between
-    bool whole = true;  ///< the next node waits until nothing is missing on this one
-    bool inTurn = true; ///< only an action that allows it starts before its step is reached
+        true;            ///< … by an early check only if that is recent, and nothing came between
+    bool whole = true;   ///< the next node waits until nothing is missing on this one
+    bool inTurn = true;  ///< only an action that allows it starts before its step is reached
+    bool records = true; ///< … and is then recorded as started
 };
 
 [[nodiscard]] Transition stepWith(const Guards& guards, const procedure::Plan& plan, RunState state,

@@ -91,6 +91,14 @@ void keepNoReturnInPlace(const Plan& before, Plan& after)
 
 } // namespace
 
+void resetForRepeat(RunState& state, int index)
+{
+    StepProgress& progress = state.steps[std::size_t(index)];
+    const bool hasRun = progress.state == StepState::Done && progress.attempts > 0;
+    progress = {.wasDone =
+                    state.engine >= EngineVersion::ChecksEarly && (hasRun || progress.wasDone)};
+}
+
 int postponeTurn(const Plan& made, RunState& state)
 {
     const Plan& before = planOf(made, state);
@@ -107,7 +115,9 @@ int postponeTurn(const Plan& made, RunState& state)
         const auto rotate = [&](auto& steps) {
             std::rotate(steps.begin() + first, steps.begin() + middle, steps.begin() + last);
         };
-        std::fill(state.steps.begin() + first, state.steps.begin() + middle, StepProgress{});
+        for (int index = first; index < middle; ++index) {
+            resetForRepeat(state, index);
+        }
         state.steps[static_cast<std::size_t>(first)].result =
             Text::tr("Postponed: %1 is now the leader, so the other nodes go first")
                 .arg(node.value);

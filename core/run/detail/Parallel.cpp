@@ -31,7 +31,7 @@ bool canStartAhead(Flow& flow, const procedure::PlanStep& step)
 
 void startOnOtherNodes(Flow& flow)
 {
-    const RunState& state = flow.state();
+    RunState& state = flow.state();
     const procedure::Plan& plan = flow.plan();
     const act::Command* first = commandIn(flow.step().act);
     if (first == nullptr || (!first->isParallel && flow.guards().inTurn)
@@ -47,11 +47,45 @@ void startOnOtherNodes(Flow& flow)
     }
     for (int index = state.current + 1;
          index < std::ssize(plan.steps) && runsBeside(stepAt(plan, index), *first); ++index) {
-        if (const procedure::PlanStep& step = stepAt(plan, index); canStartAhead(flow, step)) {
-            flow.request(effect::Perform{
-                {step.node}, *commandIn(step.act), keyOf(state, step), effect::Perform::kAhead});
+        const procedure::PlanStep& step = stepAt(plan, index);
+        if (progressAt(state, index).attempts > 0 || !canStartAhead(flow, step)) {
+            continue;
+        }
+        flow.request(effect::Perform{
+            {step.node}, *commandIn(step.act), keyOf(state, step), effect::Perform::kAhead});
+        if (state.engine >= EngineVersion::ChecksEarly && flow.guards().records) {
+            StepProgress& progress = state.steps[std::size_t(index)];
+            progress.state = StepState::Running;
+            progress.startedAt = flow.now();
+            progress.attempts = 1;
         }
     }
+}
+
+std::vector<int> stepsStartedAhead(const RunState& state)
+{
+    std::vector<int> steps;
+    for (int index = state.current + 1; index < std::ssize(state.steps); ++index) {
+        if (progressAt(state, index).state == StepState::Running) {
+            steps.push_back(index);
+        }
+    }
+    return steps;
+}
+
+bool isUnconfirmedAhead(const procedure::Plan& plan, const RunState& state)
+{
+    return isAtParallelJob(plan, state) && progressAt(state, state.current).attempts == 1
+           && state.tries == 0 && !state.newKey && !state.operation;
+}
+
+bool isAtParallelJob(const procedure::Plan& plan, const RunState& state)
+{
+    if (state.engine < EngineVersion::ChecksEarly || state.current < 0) {
+        return false;
+    }
+    const act::Command* command = commandIn(stepAt(plan, state.current).act);
+    return command != nullptr && command->isParallel;
 }
 
 } // namespace quorate::run::detail

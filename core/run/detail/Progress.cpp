@@ -4,6 +4,7 @@
 #include "core/domain/Hooks.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/quorum/Service.h"
+#include "core/run/detail/Parallel.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/Timing.h"
 
@@ -209,7 +210,10 @@ std::optional<TimePoint> deadlineOf(const Plan& plan, const RunState& state)
         return state.stageSince
                + (mayBeAway ? std::max(lookLimit(plan), stepLimit(plan, step)) : lookLimit(plan));
     }
-    case Stage::Probe: return state.stageSince + probeLimit(plan, state);
+    case Stage::Probe:
+        // A job that was started ahead restarts nothing, so its node has no reason to be silent.
+        return state.stageSince
+               + (isUnconfirmedAhead(plan, state) ? lookLimit(plan) : probeLimit(plan, state));
     case Stage::Sent:
     case Stage::Follow:
     case Stage::WaitBack:

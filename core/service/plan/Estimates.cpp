@@ -21,8 +21,11 @@ void addTimings(const procedure::Plan& plan, const run::RunState& state, Timings
         if (step.state == run::StepState::Done && step.attempts <= 1
             && step.startedAt >= state.startedAt && step.endedAt) {
             // The first step may have waited for the window to open.
-            const TimePoint start =
+            TimePoint start =
                 std::max(*step.startedAt, plan.window.earliestStart.value_or(*step.startedAt));
+            if (at > 0) { // a parallel job adds only the time by which it outlasts the previous one
+                start = std::max(start, state.steps[at - 1].endedAt.value_or(start));
+            }
             const procedure::PlanStep* before = at == 0 ? nullptr : &plan.steps[at - 1];
             timings[procedure::estimateKey(plan.steps[at], before)].push_back(
                 std::clamp<Millis>(std::chrono::ceil<Seconds>(*step.endedAt - start), Seconds(1),

@@ -36,18 +36,6 @@ bool hasAwaitedAnswered(const procedure::PlanStep& step, const run::RunState& st
     return awaited == nullptr || awaited->attemptedAt >= state.stageSince;
 }
 
-/// Whether the previous step has started this step's job beside its own.
-bool followsParallelJob(const procedure::Plan& plan, const run::RunState& state)
-{
-    const act::Command* command = commandIn(run::stepAt(plan, state.current).act);
-    if (state.current == 0 || command == nullptr || !command->isParallel) {
-        return false;
-    }
-    const act::Command* previous = commandIn(run::stepAt(plan, state.current - 1).act);
-    return previous != nullptr && previous->action == command->action
-           && state.steps[std::size_t(state.current) - 1].attempts > 0;
-}
-
 } // namespace
 
 TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
@@ -97,11 +85,8 @@ bool needsFreshPoll(const procedure::Plan& made, const run::RunState& state, con
     }
     const procedure::Plan& plan = run::planOf(made, state);
     const procedure::PlanStep& step = run::stepAt(plan, state.current);
-    const bool standsAlone =
-        step.span == procedure::Span::None
-        || (step.span == procedure::Span::Nodes && followsParallelJob(plan, state));
     return commandIn(step.act) == nullptr || effectsOf(step).handsOver || run::takesAway(step)
-           || !standsAlone || step.node.value_or(node) == node;
+           || step.span != procedure::Span::None || step.node.value_or(node) == node;
 }
 
 Millis pauseBeforeFollowing(const procedure::Plan& plan, const run::RunState& state, Millis usual,

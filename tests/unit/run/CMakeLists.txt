@@ -10,6 +10,7 @@ quorate_test(NAME run_unit IN engine_tests LABEL unit
     MachineGateTest.cpp
     MachineTest.cpp
     PhasesTest.cpp
+    RecordTest.cpp
     ReplayTest.cpp
     RetryTest.cpp
     RunPlans.cpp

@@ -89,6 +89,8 @@ TEST_F(Checkpoint, IsRefusedUnlessItFitsThePlan)
                              R"({"steps": [{"state": "done"}]})", R"({"stage": "compare"})",
                              R"({"nodeOut": "stranger"})", R"({"generation": -1})",
                              R"({"postponed": [{"step": 1}]})", R"({"postponed": [{"step": 999}]})",
+                             R"({"later": [{"step": 1}]})", R"({"later": [{"step": 999}]})",
+                             R"({"later": [{"step": 10, "startedAt": "2020-01-01T00:00:00Z"}]})",
                              R"({"jobs": ["other/0001/0"]})", R"({"cleanup": [{"id": "unknown"}]})",
                              R"({"hosts": [{"node": "node-1", "disturbedAt": 999}]})"}) {
         Inheritance edited = inheritance();

@@ -199,24 +199,6 @@ TEST_F(Pace, ItsPeersArePolledEagerlyOnlyOnceTheAwaitedNodeHasAnswered)
     EXPECT_EQ(peerPause(), Seconds(3));
 }
 
-TEST_F(Pace, AJobThatWasStartedBesideAnotherPollsOnlyItsOwnHost)
-{
-    procedure::PlanStep& first = m_bench.plan.steps.front();
-    first.span = procedure::Span::Nodes;
-    std::get<act::Command>(*first.act).isParallel = true;
-    procedure::PlanStep second = first;
-    second.id = StepId{QStringLiteral("second")};
-    second.title = QStringLiteral("Second");
-    second.node = m_bench.plan.order.at(1);
-    m_bench.plan.steps.insert(m_bench.plan.steps.begin() + 1, second);
-    m_bench.state = run::initialState(m_bench.plan, m_bench.state.id);
-    reach("Backup");
-    EXPECT_TRUE(needsFreshPoll(m_bench.plan, m_bench.state, m_bench.leader));
-    m_bench.stepTo(QStringLiteral("Second"));
-    EXPECT_FALSE(needsFreshPoll(m_bench.plan, m_bench.state, m_bench.leader));
-    EXPECT_TRUE(needsFreshPoll(m_bench.plan, m_bench.state, *second.node));
-}
-
 TEST_F(Pace, OnlyAYoungJobOnAConnectedHostIsFollowedClosely)
 {
     followJob("Install");
