@@ -107,7 +107,7 @@ q_probe_take() { # NAME [last]
   [ $# = 1 ] || rm -rf "$q_dir"
 }
 
-q_hook_name() { [ ! -x "$1" ] || printf '%s\n' "${1#/etc/quorate/hooks/}"; }
+q_hook_name() { ! hook_is_enabled "$1" || printf '%s\n' "${1#/etc/quorate/hooks/}"; }
 
 q_package_version() {
   # shellcheck disable=SC2016

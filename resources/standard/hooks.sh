@@ -15,19 +15,34 @@ hooks_are_protected() (
   done
 )
 
-# FUNCTION. Calls it with each file until it fails. Editors and package managers leave copies, which are no hooks.
+hook_is_broken() { [ -L "$1" ] && [ ! -e "$1" ]; }
+
+# PATH. A broken link counts, so that a run stops for it instead of going ahead without it.
+hook_is_enabled() { hook_is_broken "$1" || { [ -f "$1" ] && [ -x "$1" ]; }; }
+
+# FUNCTION. Calls it with each entry until it fails, and with a folder of hooks if that is a broken link.
+# Editors and package managers leave copies, which are no hooks.
 each_hook() {
   set +f
+  for q_file in /etc/quorate /etc/quorate/hooks /etc/quorate/hooks/before-node.d /etc/quorate/hooks/after-node.d; do
+    ! hook_is_broken "$q_file" || "$1" "$q_file" || return
+  done
   for q_file in /etc/quorate/hooks/before-node.d/* /etc/quorate/hooks/after-node.d/*; do
     case $q_file in *~ | *.dpkg-* | *.rpmnew | *.rpmsave | *.rpmorig) continue ;; esac
-    [ ! -f "$q_file" ] || "$1" "$q_file" || return
+    [ -e "$q_file" ] || [ -L "$q_file" ] || continue
+    "$1" "$q_file" || return
   done
 }
 
-hook_is_harmless() { [ ! -x "$1" ] || hooks_are_protected "$1"; }
+hook_can_run() (
+  ! hook_is_broken "$1" || die "$1 is a broken link to $(readlink -- "$1"). Restore its target, or remove the link."
+  hooks_are_protected "$1"
+)
+
+hook_is_harmless() { ! hook_is_enabled "$1" || hook_can_run "$1"; }
 check_hooks() (each_hook hook_is_harmless)
 
-hook_note_if_ignored() { [ -x "$1" ] || q_ignored="$q_ignored $1"; }
+hook_note_if_ignored() { hook_is_enabled "$1" || q_ignored="$q_ignored $1"; }
 check_ignored_hooks() {
   q_ignored=''
   each_hook hook_note_if_ignored
@@ -42,7 +57,7 @@ hook_run() (
   due=$QUORATE_DIR/after-node-due file=/etc/quorate/hooks/$q_hook status=0
   case $q_hook in
     '') check_hooks ;;
-    *) hooks_are_protected "$file" ;;
+    *) hook_can_run "$file" ;;
   esac || exit
   case ${q_hook_task-}:$q_hook_last in
     yes:after-*)

@@ -69,6 +69,13 @@ HOOK
   expect_equal "the environment" "$(on 1 'cat /var/log/hook')" "it's \$HOME reboot 0 active"
   on 1 'test ! -e /var/lib/quorate/after-node-due'
 
+  note "a broken link"
+  on 3 "rm -r $hooks/after-node.d/*; ln -s /opt/removed $hooks/after-node.d/1"
+  exits 1 ctl node restart host-3 --yes
+  expect_output 'after-node.d/1 is a broken link'
+  exits 1 ctl node reboot host-3 --yes
+  expect_equal "the events" "$(take_events 3)" ''
+
   note "hooks that others can change"
   for script in "chown admin $hooks/after-node.d/2" "chown -R root $hooks; chmod 1777 $hooks/before-node.d"; do
     on 1 "$script"
