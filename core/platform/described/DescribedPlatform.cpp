@@ -52,6 +52,7 @@ std::vector<NodeDoor> doorsFor(const Hosts& hosts)
 }
 
 /// What the operator gave to "node drain" takes the place of the settings of the same names.
+/// Every definition may use these variables (docs/guide/system-reference.md).
 void addDrainOptions(const act::Drain& drain, Variables& variables)
 {
     if (drain.unmanagedToo) {
