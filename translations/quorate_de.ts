@@ -9130,6 +9130,18 @@
         <translation>Übersprungen von %1</translation>
     </message>
     <message>
+        <source>%1 let the run continue without it</source>
+        <translation>%1 hat den Lauf ohne diesen Schritt fortgesetzt</translation>
+    </message>
+    <message>
+        <source>Completed earlier, and not repeated</source>
+        <translation>Zuvor abgeschlossen und nicht wiederholt</translation>
+    </message>
+    <message>
+        <source>Quorate will wait for the work that it has started on %1</source>
+        <translation>Quorate wartet auf die Arbeiten, die es auf %1 gestartet hat</translation>
+    </message>
+    <message>
         <source>The node is already running %1</source>
         <translation>Der Knoten läuft bereits mit %1</translation>
     </message>
@@ -19980,8 +19992,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Schließen Sie die Installation ab, etwa mit dpkg --configure -a, oder entfernen Sie das Paket</translation>
     </message>
     <message>
-        <source>There is free space where the service writes</source>
-        <translation>An den Speicherorten des Dienstes ist Platz frei</translation>
+        <source>There is free space for the service and the updates</source>
+        <translation>Für den Dienst und die Updates ist Platz frei</translation>
     </message>
     <message>
         <source>Programs can run in their folders</source>
@@ -26464,12 +26476,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Der Lauf würde eine Aktion starten, bevor ihr Schritt erreicht ist</translation>
     </message>
     <message>
-        <source>Only root can change the hooks</source>
-        <translation>Nur root kann die Hooks ändern</translation>
+        <source>The hooks exist, and only root can change them</source>
+        <translation>Die Hooks sind vorhanden, und nur root kann sie ändern</translation>
     </message>
     <message>
-        <source>Correct the owner and the permissions</source>
-        <translation>Korrigieren Sie den Eigentümer und die Berechtigungen</translation>
+        <source>Correct the link, or the owner and the permissions</source>
+        <translation>Korrigieren Sie den Link oder den Eigentümer und die Berechtigungen</translation>
     </message>
     <message>
         <source>is only for a repeatable shell script that leaves the node in service</source>

@@ -3,6 +3,7 @@
 
 #include "core/base/ShellQuote.h"
 #include "core/domain/Hooks.h"
+#include "core/domain/Updates.h"
 #include "core/system/Library.h"
 #include "core/system/ScriptTools.h"
 #include "core/system/check/Lint.h"
@@ -185,7 +186,7 @@ std::vector<HostCheck> standardChecks(const Definition& definition, const Coming
                       Text::tr("Finish the installation, for example with dpkg --configure -a, or "
                                "remove the package")),
         standardCheck("space", "restart install patch-os", word("check_space"),
-                      Text::tr("There is free space where the service writes"),
+                      Text::tr("There is free space for the service and the updates"),
                       Text::tr("Free up disk space on the node, then try again")),
         standardCheck(
             "noexec", "any",
@@ -198,8 +199,8 @@ std::vector<HostCheck> standardChecks(const Definition& definition, const Coming
                       Text::tr("The tools that the steps call are installed"),
                       Text::tr("Install the missing tools on the node")),
         standardCheck(kAllHooks.data(), kBeforeNode.data(), word("check_hooks"),
-                      Text::tr("Only root can change the hooks"),
-                      Text::tr("Correct the owner and the permissions")),
+                      Text::tr("The hooks exist, and only root can change them"),
+                      Text::tr("Correct the link, or the owner and the permissions")),
         standardCheck("certificates", "restart", word("check_files") + quotedWords(files),
                       Text::tr("The certificate files exist"),
                       Text::tr("Restore the file, or correct the service's configuration"))};
@@ -245,6 +246,11 @@ DueChecks dueChecks(const Definition& definition, const procedure::InspectionReq
         names.append(command.action);
         if (command.installs || due.variables.contains(word("target_version"))) {
             due.variables.insert(command.variables.begin(), command.variables.end());
+        }
+        // Under its own name, this would make the checks try the product's next version.
+        if (const auto planned = command.variables.find(kPlannedUpdates);
+            planned != command.variables.end()) {
+            due.variables.try_emplace(word("q_sized_updates"), planned->second);
         }
     }
     if (const auto file = due.variables.find(word("package")); file != due.variables.end()) {

@@ -235,7 +235,9 @@ check_space() (
         full = 1
       }
       $4 && $5 < inodes { print at " has only " $5 " free inodes."; full = 1 }
-      END { exit NR ? full : 2 }' || { [ $? = 2 ] && fail_unknown "The free space could not be read."; }
+      END { exit NR ? full : 2 }' || { [ $? = 2 ] && fail_unknown "The free space could not be read."; } ||
+    exit
+  [ -z "${q_sized_updates-}" ] || updates_fit "$q_sized_updates"
 )
 
 # FOLDER… Later steps run programs in these. dpkg runs the scripts of packages in its own folder.

@@ -78,6 +78,7 @@ updates_download() (
   fi ||
     die "The planned versions are not available, so nothing was installed on this host." \
       "If the repository has changed, create a new plan."
+  downloads_measure
   echo "$planned_updates" >planned
 )
 

@@ -24,7 +24,7 @@ case_debian() {
 
 case_checks() {
   start_host
-  try reboot_reason boot_services boot_mounts startable space_and_noexec trial half_configured apt_pending apt_updates
+  try reboot_reason boot_services boot_mounts startable space_and_noexec trial half_configured apt_pending apt_updates update_space
 }
 
 # As on Red Hat's systems, sh is bash and awk is gawk.

@@ -24,6 +24,12 @@ case_pinned() {
   ctl updates --refresh
   expect_output 'tool: 1 on host-1 and host-2; 2 on host-3'
   expect_output 'etcd-server .* 99 .*Held back'
+  note "a new initrd does not fit"
+  on 2 'mount -t tmpfs -o size=10m tmpfs /boot; head -c 4M /dev/zero | tee /boot/vmlinuz-1 >/boot/initrd.img-1
+    echo "activate-noawait update-initramfs" >/var/lib/dpkg/info/tool.triggers'
+  exits 1 ctl patch --yes
+  expect_output '/boot needs 5 MB'
+  on 2 'umount /boot; rm /var/lib/dpkg/info/tool.triggers'
   plan etcd-patch-os --param reboot-if-needed=true
   expect_output 'tool +1 +2 +host-1, host-2'
 

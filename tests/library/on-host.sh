@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The host library with real users, services and package managers. tests/hosts/library.sh runs this as root on a lab host.
-# shellcheck disable=SC2034,SC2016 # the library reads the variables
+# shellcheck disable=SC2034,SC2016,SC2030,SC2031 # the library reads the variables
 # shellcheck source=tests/library/harness.sh
 . "${0%/*}/harness.sh"
 grep -qz '^container=quorate-lab$' /proc/1/environ || fail "this changes the system, so it runs only on a lab host"
@@ -319,6 +319,77 @@ test_apt_updates() {
   says '^indexed='
 }
 
+megabytes() { head -c "$1M" /dev/zero >"$2"; }
+leave_free() { # megabytes folder
+  rm -f "$2/filler"
+  fallocate -l "$(($(df -Pk "$2" | awk 'NR == 2 { print $4 }') - $1 * 1024))K" "$2/filler"
+}
+
+# FOLDER MEGABYTES… With each amount of free space, the check must foresee whether dpkg succeeds. $reset undoes the updates.
+dpkg_judges() {
+  folder=$1 outcomes=''
+  shift
+  for free; do
+    eval "$reset"
+    leave_free "$free" "$folder"
+    plan_updates
+    q_sized_updates=$planned_updates
+    early=yes late=yes installs=yes
+    rm -rf "$QUORATE_DIR/updates"
+    call check_space >/dev/null 2>&1 || early=no
+    succeeds updates_download
+    said=$(call check_space 2>&1) || { late=no && says "^$folder needs"; }
+    call updates_install >/dev/null 2>&1 || installs=no
+    equal "$late with $free MB" "$installs with $free MB"
+    outcomes="$outcomes $early/$late"
+    rm "$folder/filler"
+  done
+}
+
+# Each file system is so small that it is never nine tenths full before an installation.
+test_update_space() {
+  mkdir /opt/data
+  for folder in /boot /opt/data; do mount -t tmpfs -o size=20m tmpfs "$folder"; done
+  megabytes 2 /boot/vmlinuz-1 && megabytes 4 /boot/initrd.img-1
+  for name in linux-image-lab firmware; do make_deb old $name 1; done
+  make_deb new linux-image-lab 2 'Depends: linux-image-2'
+  mkdir tree/boot && megabytes 2 tree/boot/vmlinuz-2
+  printf '%s\n' '#!/bin/sh -e' 'head -c 4M /dev/zero >/boot/initrd.img-2' >tree/DEBIAN/postinst
+  chmod +x tree/DEBIAN/postinst
+  make_deb new linux-image-2 1
+  rm -r tree
+  echo "deb [trusted=yes] file:$work/new ./" >/etc/apt/sources.list
+  reset='dpkg -P linux-image-lab linux-image-2 >/dev/null 2>&1; rm -f /boot/initrd.img-2; dpkg -i old/linux*.deb >/dev/null'
+  dpkg_judges /boot 3 5 7
+  equal "$outcomes" ' no/no no/no yes/yes'
+
+  mkdir -p tree/DEBIAN
+  printf '%s\n' '#!/bin/sh -e' '# like update-initramfs' 'cp /boot/initrd.img-1 /boot/new; mv /boot/new /boot/initrd.img-1' \
+    >tree/DEBIAN/postinst
+  chmod +x tree/DEBIAN/postinst
+  make_deb old firmware 1 && make_deb new firmware 2
+  rm -r tree
+  reset='rm -f /boot/new; dpkg -i old/firmware*.deb >/dev/null'
+  dpkg_judges /boot 3 5
+  equal "$outcomes" ' no/no yes/yes'
+
+  for name in one two; do
+    mkdir -p tree/opt/data && megabytes 4 tree/opt/data/$name && make_deb old $name 1
+    megabytes 5 tree/opt/data/$name && make_deb new $name 2
+    rm -r tree
+  done
+  reset='dpkg -i old/one*.deb old/two*.deb >/dev/null'
+  dpkg_judges /opt/data 5 7
+  equal "$outcomes" ' yes/no yes/yes'
+
+  make_deb new one 3 'Installed-Size: 9000000000'
+  plan_updates
+  refuses 'needs 92[0-9]* MB' updates_fit "$planned_updates"
+  refuses 'does not give the size' updates_fit 'one 2 4'
+  dpkg -P one two firmware linux-image-lab linux-image-2 >/dev/null 2>&1
+  umount /boot /opt/data
+}
+
 test_reboot_reason() {
   refuses '^$' reboot_reason
   cp /usr/bin/perl /usr/bin/outdated # the sleep of uutils does not run under another name
@@ -506,7 +577,11 @@ pin_rpm() (
   equal "$(echo "$planned_updates" | paste -sd ,)" "$long - 1-1,flaw 1-1 1:2-1 security,tool 1-1 2-1"
   succeeds list_updates_of product
   equal "$(echo "$said" | grep -E '^(ready|held|blocked)=')" 'ready=product 1-1 2-1'
+  succeeds indexed_needs "$planned_updates"
+  says "^[a-z]* [1-9][0-9]* 0 $QUORATE_DIR\$"
   succeeds updates_download
+  grep -q '^tool-2.* 0 4096 /opt/$' "$QUORATE_DIR/updates/needs" || fail "the download was not measured"
+  succeeds updates_fit "$planned_updates"
   rm new/noarch/tool-2* && make_rpm new tool 3 && createrepo_c -q new
   succeeds repository_refresh
   succeeds patch_os product

@@ -116,6 +116,28 @@ test_dnf_five() {
   prints 'Copied db-1-1.noarch.rpm.' rpm_obtain db
 }
 
+# Two subvolumes share a device, and two file systems in memory have only their name in common.
+test_shared_space() {
+  mkdir one two 'in memory' other
+  stand_in df 'echo Filesystem 1024-blocks Used Available Capacity Mounted on
+    shift
+    for folder; do
+      case $folder in */one/ | */two/) device=/dev/sda1 ;; *) device=tmpfs ;; esac
+      echo "$device 2000 1000 1000 50% ${folder%/}"
+    done'
+  fits() { succeeds needs_fit "$(printf '%s\n' "$@")"; }
+  lacks() { refuses 'needs 2 MB of free space for the updates, but has 1 MB' needs_fit "$(printf '%s\n' "$@")"; }
+  fits "a 1024000 0 $work/one/not/yet"
+  lacks "a 1024001 0 $work/one/not/yet"
+  lacks "a 600000 0 $work/one" "b 600000 0 $work/two"
+  fits "a 600000 0 $work/in memory" "b 600000 0 $work/other"
+  fits "a 0 600000 $work/one" "b 0 600000 $work/one"
+  lacks "a 0 600000 $work/in memory/" "a 0 600000 $work/in memory/new/"
+  says 'in memory needs'
+  stand_in df 'exit 1'
+  refuses 'failed with status' needs_fit "a 1 0 $work"
+}
+
 # The date of uutils cannot read the last day of the year 9999, which means "no end" in a certificate.
 test_endless_certificate() {
   stand_in date 'case $* in *9999*) echo "date: invalid date" >&2; exit 1 ;; esac; exec "$real" "$@"'

@@ -198,4 +198,83 @@ test_pulse() {
   await pulse_misses db@1
 }
 
+# The library is copied, so that its hooks can be in the test's folder.
+use_own_hooks() {
+  mkdir -p own etc/hooks/before-node.d etc/hooks/after-node.d
+  grep '^q_hook_name()' "$library/../node/session.sh" | cat "$library"/*.sh - | sed "s|/etc/quorate|$work/etc|g" >own/all.sh
+  echo 'hooks_are_protected() { :; }' >>own/all.sh
+  library=$work/own
+}
+
+test_broken_hooks() {
+  use_own_hooks
+  hook=etc/hooks/before-node.d/20-balancer
+  printf '#!/bin/sh\n' >drain
+  chmod +x drain
+  ln -s "$work/drain" "$hook"
+  ln -s absent "$hook.dpkg-old"
+  succeeds check_hooks
+  prints before-node.d/20-balancer each_hook q_hook_name
+
+  chmod -x drain
+  succeeds check_hooks
+  prints '' each_hook q_hook_name
+  refuses "will not run: $work/$hook.$" check_ignored_hooks
+
+  rm drain
+  refuses "$hook is a broken link to $work/drain" check_hooks
+  prints before-node.d/20-balancer each_hook q_hook_name
+  refuses '^$' check_ignored_hooks
+  q_hook=before-node.d/20-balancer q_hook_last=$q_hook QUORATE_DIR=$work
+  refuses 'is a broken link' hook_run
+
+  ln -sf 20-balancer "$hook"
+  refuses 'is a broken link' check_hooks
+  ln -sf /dev/null "$hook"
+  succeeds check_hooks
+  refuses 'will not run' check_ignored_hooks
+
+  for folder in hooks/after-node.d hooks; do
+    rm -r "etc/$folder"
+    ln -s absent "etc/$folder"
+    refuses "etc/$folder is a broken link" check_hooks
+    succeeds each_hook q_hook_name
+    says "${folder#*/}\$"
+  done
+}
+
+test_kernel_needs() {
+  mkdir -p boot esp/EFI/debian
+  truncate -s 10 boot/vmlinuz-1 boot/initrd.img-1
+  truncate -s 12 boot/vmlinuz-2
+  truncate -s 40 boot/initrd.img-2
+  truncate -s 900 boot/initramfs-0-rescue-1.img boot/initramfs-2kdump.img esp/EFI/debian/grubx64.efi
+  prints '' kernel_needs 'tool 1 0 /usr' boot
+  prints 'initrd 52 0 boot' kernel_needs 'kernel added estimated' boot absent
+  prints 'initrd 40 0 boot' kernel_needs 'kernel added measured' boot
+  prints 'initrd 0 40 boot' kernel_needs 'kernel replaced estimated' boot
+  prints 'initrd 0 12 boot' kernel_needs 'kernel displacing estimated' boot
+  prints 'initrd 104 40 boot' kernel_needs "$(printf '%s\n' 'kernel added estimated' rebuild 'kernel added estimated')" boot
+  prints 'initrd 0 0 esp' kernel_needs 'kernel added estimated' esp
+  mkdir esp/EFI/Linux
+  truncate -s 70 esp/EFI/Linux/debian-2.efi
+  prints 'initrd 70 0 esp' kernel_needs 'kernel added estimated' esp
+}
+
+test_package_needs() {
+  mkdir -p tree/DEBIAN tree/boot "tree$work/a b" 'a b'
+  printf 'Package: tool\nVersion: 2\nArchitecture: all\nMaintainer: none\nDescription: test\n' >tree/DEBIAN/control
+  truncate -s 8192 tree/boot/vmlinuz-of-a-test
+  truncate -s 40000 "tree$work/a b/grows"
+  truncate -s 1 'a b/grows'
+  dpkg-deb --build tree tool.deb >/dev/null
+  succeeds downloads_measure
+  equal "$(sort needs)" "kernel added measured
+tool.deb 36864 4096 $work/
+tool.deb 8192 0 /boot/"
+  echo damaged >other.deb
+  succeeds downloads_measure
+  [ ! -e needs ] || fail "the needs lack a package"
+}
+
 run_tests "$@"
