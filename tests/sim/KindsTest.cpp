@@ -372,6 +372,8 @@ TEST_F(Kinds, NoticesNeedNoConsentAndDoNotOutdateSavedPlans)
     EXPECT_THAT(notice(u"version-format"_qs), HasSubstr("running-version"));
     EXPECT_EQ(notice(u"version-path"_qs), "Stop all jobs first.");
     procedure::Plan older = planned().value();
+    EXPECT_THAT(Text::sentences(procedure::summarise(older, {}).risks).english().toStdString(),
+                HasSubstr("running-version"));
     older.warnings.resize(older.warnings.size() - 3);
     EXPECT_TRUE(procedure::judgePlan(older, &method, snapshot, package(), options));
 }

@@ -18,8 +18,7 @@ constexpr qsizetype kActionTitleMax = 40; ///< characters that fit on a button
 bool isRoutineNote(const PlanWarning& note)
 {
     static const QStringList ids =
-        QStringLiteral(
-            "on-target-already,up-to-date,updates-held,newer-series,held-packages,version-format")
+        QStringLiteral("on-target-already,up-to-date,updates-held,newer-series,held-packages")
             .split(u',');
     return ids.contains(note.id) || note.id == kNoReturnNotice; // that is part of `ifItFails`
 }
