@@ -53,10 +53,11 @@ apt_run() (
 )
 
 # With --print-uris, this only resolves the dependencies. --simulate rejects some orders that dpkg can install.
+# Nothing is removed but the packages in $q_replaced, whose successors have other names.
 apt_files() (
   links=''
   trap '[ -z "$links" ] || rm -rf "$links"' EXIT
-  set -- "$@" --no-remove --allow-downgrades --allow-change-held-packages -o Dir::Etc::sourcelist=/dev/null \
+  set -- "$@" --allow-downgrades --allow-change-held-packages -o Dir::Etc::sourcelist=/dev/null \
     -o Dir::Etc::sourceparts=/dev/null -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= install
   for file in "$package_dir"/*.deb; do
     # apt takes what follows a colon, such as that of an epoch, for an architecture.
@@ -66,6 +67,13 @@ apt_files() (
     esac
     set -- "$@" "$file"
   done
+  [ -n "${q_replaced-}" ] || {
+    apt_run "$@" --no-remove
+    exit
+  }
+  for name in $q_replaced; do set -- "$@" "$name-"; done
+  removals=$(apt_run --print-uris "$@" | sed -n 's/.* \([0-9]*\) to remove .*/\1/p')
+  [ "${removals:-0}" -le "$(echo "$q_replaced" | wc -w)" ] || die "apt would remove more packages than $q_replaced."
   apt_run "$@"
 )
 
@@ -80,20 +88,7 @@ apt_install_files() (
   apt_files
 )
 
-# COMMAND… apt forgets the hold of a package that it installs, and refuses to start after dpkg was interrupted.
-apt_keep_holds() (
-  package_wait || exit
-  held=$(dpkg --get-selections | awk '$2 == "hold"') status=0
-  [ -z "$(ls /var/lib/dpkg/updates)" ] || dpkg --set-selections </dev/null
-  "$@" || status=$?
-  [ -z "$held" ] || { package_wait && echo "$held" | dpkg --set-selections; } || exit
-  exit "$status"
-)
-
 dnf_run() { package_wait && with_proxy dnf -y --setopt='*.skip_if_unavailable=0' "$@"; }
-
-# Prints the options with which dnf upgrades a product that the operator has locked against ordinary updates.
-dnf_unlocked() { echo "--setopt=disable_excludes=main${dnf_repository:+,$dnf_repository}" --disableplugin=versionlock; }
 
 # 102 means that a reboot is needed.
 zypper_run() {
@@ -155,14 +150,3 @@ repository_get() (
 
 repository_download() { repository_refresh && repository_get yes "$@"; }
 repository_install() { repository_get '' "$@"; }
-
-# NAME… Prints "NAME VERSION" for the installed packages that are built from the same source as these.
-package_family() {
-  if [ "$(package_manager)" = apt ]; then
-    dpkg-query --show --showformat '${Package} ${source:Package} ${Version}\n'
-  else
-    rpm -qa --qf '%{NAME} %{SOURCERPM} %{VERSION}\n'
-  fi | awk -v names=" $* " '
-    NF == 3 { from[$1 " " $3] = $2; if (index(names, " " $1 " ")) held[$2] }
-    END { for (p in from) if (from[p] in held) print p }'
-}

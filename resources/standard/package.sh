@@ -103,7 +103,6 @@ package_install() (
   fi
 )
 
-# To disable every exclude, dnf 4 wants "all" and dnf 5 a star.
 package_install_files() (
   package_supports "$installed_by" "$program" || exit
   trial_forget
@@ -111,10 +110,10 @@ package_install_files() (
     deb) apt_keep_holds apt_install_files ;;
     rpm)
       if have dnf; then
-        dnf_run --disablerepo='*' --setopt='disable_excludes=all,*' --disableplugin=versionlock install \
-          "$package_dir"/*.rpm
+        # shellcheck disable=SC2046 # these are options
+        dnf_run --disablerepo='*' $(dnf_unlocked) install "$package_dir"/*.rpm
       else
-        zypper_run --no-remote --no-cd --no-refresh install --oldpackage --allow-unsigned-rpm "$package_dir"/*.rpm
+        zypper_unlocked --no-remote --no-cd --no-refresh install --oldpackage --allow-unsigned-rpm "$package_dir"/*.rpm
       fi
       ;;
     pip) pip_files ;;

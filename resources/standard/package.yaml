@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What "package: {kind: KIND}" adds to a system definition that has a service.
+settings:
+  - {id: companion-packages, title: Further packages that belong to the product (names or patterns), default: ""}
+
 package:
   # The version of NAME_VERSION_ARCHITECTURE.deb, or else the first dotted number.
   file-name: '^(?:[^_]+_(?=[^_]+_[^_]+\.deb$)|.*?[-_]v?)(?<version>[0-9][^_]*(?=_[^_]+\.deb$)|[0-9]+(?:\.[0-9]+)+).*$'
@@ -27,6 +30,12 @@ preflight:
     title: Held packages that the upgrade replaces
     run: check_holds
     cure: If the hold is meant to prevent this upgrade, do not start it.
+    before: [secure-version]
+    severity: info
+  packages-behind:
+    title: The product's companion packages are staged too
+    run: check_companions
+    cure: Give their files too, or upgrade from a repository.
     before: [secure-version]
     severity: info
   secured-version:

@@ -213,11 +213,40 @@ process_examine() (
   [ "$q_executable" = "$q_binary" ] && printf '%s\n' "$facts"
 )
 
+# PROGRAM UNIT… Succeeds if the program is named after one of them, as mariadbd and postgres are.
+is_named_after() {
+  q_called=${1##*/}
+  shift
+  for q_stem; do
+    q_stem=${q_stem%%[@.]*}
+    case $q_called in "$q_stem"*) return 0 ;; esac
+    case $q_stem in "$q_called"-*) ;; "$q_called"*) return 0 ;; esac
+  done
+  return 1
+}
+
+# PROGRAM. Like program_origin. If the process was found only as that of the service $q_found_as, it may be a runtime
+# such as Java or Erlang, and the product is then the package that contains the unit.
+product_origin() {
+  # shellcheck disable=SC2086 # names of units
+  if [ -z "${q_found_as-}" ] || is_named_after "$1" "$q_found_as" ${service_units-}; then
+    program_origin "$1"
+    return
+  fi
+  q_origin=$(program_origin "$1")
+  case $q_origin:${1##*/} in
+    deb* | rpm* | *:java | *:beam* | *:node | *:python* | *:ruby* | *:perl* | *:dotnet)
+      unit_owner "$q_found_as" && return
+      ;;
+  esac
+  printf '%s\n' "$q_origin"
+}
+
 # Prints NAME=VALUE lines for discovery.
 process_facts() (
   process_read_container "$1"
   path=$(process_program "$1") name=$(process_unit "$1") container=$q_container
-  if [ -n "$container" ]; then origin='container '; else origin=$(program_origin "$path"); fi
+  if [ -n "$container" ]; then origin='container '; else origin=$(product_origin "$path"); fi
   printf '%s\n' "program=$path" "unit=$name" "user=$(process_user "$1")" "container=$container" \
     "installed-by=${origin%% *}" "packages=${origin#* }"
   reason=

@@ -251,6 +251,8 @@ service_facts() (
       activating:*/sh | activating:*/[bd]ash) continue ;;
       */sh | */[bd]ash) pid=$(process_children "$pid" | sort -n | head -n 1 | grep . || echo "$pid") ;;
     esac
+    # shellcheck disable=SC2034 # product_origin reads it
+    q_found_as=$name
     facts=$(process_examine "$pid" process_facts) || continue
     printf '%s\n' "$facts" | if [ -n "${package_kinds-}" ]; then cat; else grep -v ^cannot-install=; fi
     printf '%s\n' "unit=$name"

@@ -20,23 +20,29 @@ updates_left() (
     }'
 )
 
-# UPDATES. Prints them as arguments for the package manager.
+# UPDATES. Prints the packages that go, because their successors have other names.
+replaced_names() { echo "$1" | awk '$3 == "-" { print $1 }' | xargs; }
+
+# UPDATES. Prints those to install as arguments for the package manager.
 updates_arguments() {
-  echo "$1" | awk -v manager="$(package_manager)" '{ arch = split($1, name, ":") > 1 ? "." name[2] : ""
+  echo "$1" | awk -v manager="$(package_manager)" '$3 != "-" { arch = split($1, name, ":") > 1 ? "." name[2] : ""
     print manager == "apt" ? $1 "=" $3 : manager == "dnf" ? name[1] "-" $3 arch : name[1] arch "=" $3 }'
 }
 
 # UPDATES [DOWNLOAD-ONLY]. The index and the files are kept in $package_dir, where no timer refreshes them.
-rpm_planned() {
+# A patch sets $q_keeps_locks, because only the product's own upgrade may lift them.
+rpm_planned() (
+  zypper=zypper_unlocked options=$(dnf_unlocked)
+  [ -z "${q_keeps_locks-}" ] || zypper=zypper_run options=''
   if [ "$(package_manager)" = dnf ]; then
     dnf_run --setopt=cachedir="$package_dir" --setopt=system_cachedir="$package_dir" --setopt='*.metadata_expire=-1' \
-      --setopt=install_weak_deps=0 $(dnf_unlocked) install ${2:+--downloadonly} $(updates_arguments "$1")
+      --setopt=install_weak_deps=0 $options install ${2:+--downloadonly} $(updates_arguments "$1")
   else
     { [ -z "${2-}" ] || zypper_run --cache-dir "$package_dir" refresh; } &&
-      zypper_run --cache-dir "$package_dir" --no-refresh install --no-recommends ${2:+--download-only} \
+      "$zypper" --cache-dir "$package_dir" --no-refresh install --no-recommends ${2:+--download-only} \
         $(updates_arguments "$1")
   fi
-}
+)
 
 # UPDATES. dnf downloads nothing from a local repository, but a trial needs the files.
 rpm_link_local() {
@@ -46,18 +52,28 @@ rpm_link_local() {
 }
 
 # UPDATES. Installs them from $package_dir. New packages are dependencies, which autoremove may take again.
+# A successor is marked and held like the package that it replaces.
 apt_planned() (
+  q_replaced=$(replaced_names "$1")
   wanted=" $(echo "$1" | sed 's/[: ].*//' | xargs) "
   for file in "$package_dir"/*.deb; do
     name=${file##*/}
     case $wanted in *" ${name%%_*} "*) ;; *) rm -f "$file" ;; esac
   done
+  new=$(echo "$planned_updates" | awk '$2 == "-" { print $1 }')
+  successors=$(package_successors $(replaced_names "$planned_updates") | awk -v new=" $(echo "$new" | xargs) " \
+    'index(new, " " $2 " ")')
+  automatic=$(apt-mark showauto)
   automatic=$(
-    apt-mark showauto
-    echo "$planned_updates" | awk '$2 == "-" { print $1 }'
+    echo "$automatic" | grep -vxF "$(echo "$successors" | cut -d ' ' -f 1)" || true
+    echo "$successors" | lines_matching "$automatic" | cut -d ' ' -f 2
+    echo "$new" | grep -vxF "$(echo "$successors" | cut -d ' ' -f 2)" || true
   )
+  held=$(echo "$successors" | locked_lines | cut -d ' ' -f 2)
   apt_keep_holds apt_install_files || exit
-  [ -z "$automatic" ] || apt-mark auto $automatic >/dev/null
+  [ -z "$held" ] || apt-mark hold $held >/dev/null || exit
+  set -- $automatic
+  [ $# = 0 ] || apt-mark auto "$@" >/dev/null
 )
 
 updates_download() (
@@ -71,6 +87,7 @@ updates_download() (
     :
   elif [ "$(package_manager)" = apt ]; then
     chown _apt . 2>/dev/null || true # apt downloads as this user
+    q_replaced=$(replaced_names "$left")
     set -- apt_run download $(updates_arguments "$left")
     { "$@" || { { repository_refresh || exit; } && "$@"; }; } && chown root . && apt_files --print-uris >/dev/null
   else
@@ -94,6 +111,7 @@ package_changes() {
 updates_install() (
   package_dir=$QUORATE_DIR/updates status=0
   : "${planned_updates?This action needs the field updates.}"
+  apt_restore_holds || exit
   left=$(updates_left) || exit
   if [ -n "$left" ] &&
     { [ ! -e "$package_dir/planned" ] || echo "$left" | grep -vxFf "$package_dir/planned" >/dev/null; }; then
@@ -116,7 +134,7 @@ updates_install() (
 # NAME… Installs the planned updates, or without a plan all that are pending, except those of these packages, of other
 # clusters on the host, and of their families.
 patch_os() (
-  held=$(package_family "$@" "${shared_packages-}") pending=
+  held=$(packages_spared "$@") pending='' q_keeps_locks=yes
   if [ -z "${planned_updates+set}" ]; then
     repository_refresh && pending=$(updates_pending '' "$held") || exit
     planned_updates=$(echo "$pending" | sed -n 's/^ready=//p')

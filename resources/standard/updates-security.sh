@@ -40,15 +40,7 @@ rpm_classify() {
 }
 
 # Prints the lines "NAME …" whose name matches one of the patterns in $q_excluded.
-excluded_lines() (
-  set -f
-  while read -r name rest; do
-    for pattern in ${q_excluded-}; do
-      # shellcheck disable=SC2254 # it is a pattern
-      case ${name%:*} in $pattern) echo "$name $rest" && break ;; esac
-    done
-  done
-)
+excluded_lines() { lines_matching "${q_excluded-}"; }
 
 # HELD. Like updates_pending, but for the operator's choice: $q_excluded and $q_security_only.
 updates_chosen() (
@@ -64,6 +56,7 @@ updates_chosen() (
     pending=$(printf '%s\n' "$pending" = "$needed" | awk '$0 == "=" { second = 1 }
       second && /^ready=/ { print $1, $2, $3 ($1 in fixes || $4 ? " security" : ""); delete unknown[substr($1, 7)] }
       second { next }
+      /^cause=/ { print; next }
       / security$/ { if (/^ready=/) fixes[$1]; else print }
       sub(/^unclassified=/, "") { unknown[$0] }
       END { for (name in unknown) print "unclassified=" name }')

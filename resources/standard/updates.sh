@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Listing a host's pending updates. A package of a second architecture is called NAME:ARCHITECTURE.
 # Settings are variables, and lists of names are split on purpose.
-# shellcheck shell=sh disable=SC2154,SC2016,SC2030,SC2031,SC2086
+# shellcheck shell=sh disable=SC2154,SC2016,SC2030,SC2031,SC2046,SC2086,SC2119,SC2120
 
 # Turns lines "NAME ARCHITECTURE VERSION…" into "NAME VERSION…".
 package_lines() {
@@ -10,9 +10,9 @@ package_lines() {
     sub(/^0:/, "", $3); $2 = ""; sub(/  /, " "); print }'
 }
 
-# Of the lines "NAME VERSION…" with one name, prints the newest by rpm's rules, which differ from those of sort -V.
+# Sorts the lines "NAME VERSION…", newest first, by rpm's rules, which differ from those of sort -V.
 # Separators do not count. The parts of a version rise in this order: a tilde, its end, a caret, letters, a number.
-rpm_newest() {
+rpm_sorted() {
   LC_ALL=C awk '
     function parts(text,  out, part) {
       while (match(text, /[0-9]+|[A-Za-z]+|[~^]/)) {
@@ -22,10 +22,14 @@ rpm_newest() {
       }
       return out "b"
     }
-    { split($2 ~ /:/ ? $2 : "0:" $2, field, /[:-]/); rank = parts(field[1]) parts(field[2]) parts(field[3])
-      if (!($1 in best) || rank > best[$1]) { best[$1] = rank; line[$1] = $0 } }
-    END { for (name in line) print line[name] }'
+    NF {
+      split($2 ~ /:/ ? $2 : "0:" $2, field, /[:-]/)
+      print parts(field[1]) parts(field[2]) parts(field[3]) "\t" $0
+    }' | LC_ALL=C sort -r | cut -f 2-
 }
+
+# Of the lines "NAME VERSION…" with one name, prints the newest.
+rpm_newest() { rpm_sorted | awk '!seen[$1]++'; }
 
 # Prints "NAME VERSION", followed by "partly" if the installation is unfinished.
 # Of several kernels, it prints the newest.
@@ -45,38 +49,44 @@ apt_has_index() (
   die "This host has no package index. Refresh it."
 )
 
+# OPTION… Prints "NAME ARCHITECTURE VERSION offered|security".
+apt_upgradable() {
+  apt "$@" list --upgradable 2>/dev/null | awk '/upgradable from/ { name = $1; sub(/\/.*/, "", name)
+    print name, $3, $2, $1 ~ /\/.*security/ ? "security" : "offered" }'
+}
+
 # The next three print "NAME ARCHITECTURE VERSION MARK". The mark is offered, security, unclassified, blocked or ready
 # (it would be installed). They take the names in $only, or else all but the "NAME VERSION" lines in $held, and may
 # write to the folder $pins.
 apt_updates() (
+  above_every_pin=32767
   apt_has_index || exit
-  echo "$held" | awk 'NF { print "Package: " $1 "\nPin: version " $2 "\nPin-Priority: 1001\n" }' >"$pins/list" || exit
+  echo "$held" | awk -v priority="$above_every_pin" \
+    'NF { print "Package: " $1 "\nPin: version " $2 "\nPin-Priority: " priority "\n" }' >"$pins/list" || exit
   [ ! -f /etc/apt/preferences ] || cat /etc/apt/preferences >>"$pins/list" || exit
   if [ -n "$only" ]; then
-    plan=$(apt-get -s --no-remove --only-upgrade --ignore-hold --allow-change-held-packages \
+    limits='--no-remove --only-upgrade'
+    [ -z "${q_replaced-}" ] || limits=''
+    plan=$(apt-get -s $limits --ignore-hold --allow-change-held-packages \
       -o Dir::Etc::preferences="$pins/list" install $only) ||
       die "$(echo "$plan" | tail -n 3)"
   else
-    apt list --upgradable 2>/dev/null | awk '/upgradable from/ { name = $1; sub(/\/.*/, "", name)
-      print name, $3, $2, $1 ~ /\/.*security/ ? "security" : "offered" }' | tee "$pins/offered"
+    apt_upgradable | tee "$pins/offered"
     apt_classify <"$pins/offered"
+    apt_pinned_fixes
     plan=$(apt-get -s --with-new-pkgs -o Dir::Etc::preferences="$pins/list" upgrade)
   fi || exit
   echo "$plan" | sed -En 's/^Inst ([^ :]+)[^(]*\(([^ ]+) (.*)\[([^]]+)\]\).*/\1 \4 \2 \3/p' |
     awk '{ id = $1 " " $2 " " $3; print id, "ready"; $1 = ""; if (/[Ss]ecurity/) print id, "security" }'
-  # An update that needs a held package, or is still being phased in, is not blocked.
+  echo "$plan" | awk '$1 == "Remv" { print $2, "all - ready" }'
   held=$(
     echo "$held" | cut -d ' ' -f 1
     apt-mark showhold
   )
   for name in $(echo "$plan" | awk '!/^ / { kept = /kept back/; next } kept'); do
-    {
-      echo "$name"
-      apt-get -s --ignore-hold --allow-change-held-packages install "$name" 2>/dev/null |
-        awk '/^(Inst|Remv) / { print $2 }'
-    } |
-      grep -xF "$held" >/dev/null || apt-cache policy "$name" | grep '(phased' >/dev/null ||
-      awk -v name="${name%:*}" '$1 == name { $4 = "blocked"; print }' "$pins/offered"
+    cause=$(apt_obstacle "$name" "$held" | grep .) || continue
+    printf '%s\n' "cause=$name $cause" >>"$pins/causes"
+    awk -v name="${name%:*}" '$1 == name { $4 = "blocked"; print }' "$pins/offered"
   done
 )
 
@@ -87,7 +97,8 @@ dnf_updates() (
   offered=$("$@" -q repoquery --upgrades --latest-limit 1 --qf "$format\n" $only) || exit
   echo "$offered" |
     awk -v held=",$names," 'NF == 3 && $2 != "src" { print $0, index(held, "," $1 ",") ? "offered" : "blocked" }'
-  "$@" -q repoquery --upgrades --security --qf "$format security\n" $only || exit
+  # A fix that an exclude hides is still named.
+  "$@" $([ -n "$only" ] || dnf_unlocked) -q repoquery --upgrades --security --qf "$format security\n" $only || exit
   if [ -n "${q_security_only-}" ] && [ -z "$only" ]; then
     origins=$("$@" -q repoquery --upgrades --latest-limit 1 --qf "$format %{repoid}\n") || exit
     echo "$origins" | rpm_classify
@@ -103,16 +114,14 @@ dnf_updates() (
 
 zypper_updates() (
   echo "$held" | awk 'NF { print "type: package\nmatch_type: exact\nsolvable_name: " $1 "\n" }' >"$pins/list" || exit
-  [ ! -f /etc/zypp/locks ] || cat /etc/zypp/locks >>"$pins/list" || exit
-  {
-    cat /etc/zypp/zypp.conf 2>/dev/null || true
-    printf '\n[main]\nlocksfile.path = %s\n' "$pins/list"
-  } >"$pins/zypp.conf" || exit
+  [ -n "${q_unlocked-}" ] || [ ! -f /etc/zypp/locks ] || cat /etc/zypp/locks >>"$pins/list" || exit
   zypper_run repos >/dev/null || die "This host has no package repository, so it cannot be patched."
-  set -- zypper_run --no-refresh
+  # Only "install" takes a version from a repository with a lower priority, or from another vendor.
+  case $only in *=*) verb='install --no-recommends' ;; *) verb=update ;; esac
+  set -- zypper_unlocked --no-refresh
   {
     { [ -n "$only" ] || "$@" --xmlout list-updates --all; } && "$@" --xmlout list-patches --category security &&
-      (export ZYPP_CONF="$pins/zypp.conf" && "$@" --xmlout update --dry-run $only)
+      zypper_with_locks "$pins/list" --no-refresh --xmlout $verb --dry-run $only
   } >"$pins/xml" ||
     die "$(sed 's/<[^>]*>//g' "$pins/xml")"
   sed -i 's/></>\n</g' "$pins/xml" || exit
@@ -126,7 +135,7 @@ zypper_updates() (
       return match($0, " " key "=\"[^\"]*") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 3) : ""
     }
     NF > 2 && $(NF - 1) == "<" { fixed[$(NF - 2)] }
-    /<to-/ { wanted = /<to-(upgrade|install)/ }
+    /<to-/ { wanted = /<to-(upgrade|install|change-vendor)/ }
     /<update .*kind="package"/ || (wanted && /<solvable .*(type|kind)="package"/) {
       id = field("name") " " field("arch") " " field("edition"); print id, (/<update / ? "offered" : "ready")
       if ((field("name") in fixed) || ((field("name") "." field("arch")) in fixed)) print id, "security"
@@ -136,7 +145,7 @@ zypper_updates() (
 )
 
 # ONLY HELD, as above. Prints "STATE=NAME FROM TO [security]"; the state is ready, held or blocked.
-# A new package is from "-".
+# A new package is from "-". A line "cause=NAME SENTENCE" may say what blocks an update.
 updates_pending() (
   only=$1 held=$2
   export LC_ALL=C
@@ -148,13 +157,15 @@ updates_pending() (
     dnf) dnf_updates ;;
     zypper) zypper_updates ;;
   esac >"$pins/marks" || exit
-  package_lines <"$pins/marks" |
+  pending=$(package_lines <"$pins/marks" |
     awk 'NR == FNR { from[$1] = $2; next } { is[$1, $3] } $3 == "ready" || !($1 in to) { to[$1] = $2 }
     END { for (name in to) printf "%s=%s %s %s%s\n",
       ((name, "ready") in is) ? "ready" : ((name, "blocked") in is) ? "blocked" : "held",
       name, (name in from) ? from[name] : "-", to[name], ((name, "security") in is) ? " security" : ""
       for (name in to) if (asks && ((name, "unclassified") in is) && ((name, "ready") in is)) print "unclassified=" name
-    }' asks="${q_security_only-}" "$pins/installed" - | sort
+    }' asks="${q_security_only-}" "$pins/installed" - | sort)
+  if [ -z "$only" ] && [ "$(package_manager)" != apt ]; then rpm_explain "$pending"; else print_line "$pending"; fi
+  [ ! -e "$pins/causes" ] || cat "$pins/causes"
 )
 
 # Prints why the host needs a reboot. Debian itself does not ask for one after a new kernel or library.
@@ -203,10 +214,10 @@ updates_facts() (
 )
 
 # NAME… The updates that "patch_os NAME…" installs.
-list_updates() { updates_facts updates_chosen "$(package_family "$@" "${shared_packages-}")"; }
+list_updates() { updates_facts updates_chosen "$(packages_spared "$@")"; }
 
 # NAME… The updates of these packages and their families, with what they depend on.
 list_updates_of() (
   names=$(package_family "$@" | cut -d ' ' -f 1 | grep .) || die "The package $* is not installed."
-  updates_facts updates_pending "$names" ''
+  updates_facts product_changes "$names" "$names"
 )

@@ -20,74 +20,94 @@ package_of() (
   printf '%s\n' "${origin#* }"
 )
 
-# NAME… Prints "NAME VERSION" for each version in the index, except those that a pin forbids.
-versions_offered() (
-  export LC_ALL=C
-  case $(package_manager) in
-    apt)
-      apt_has_index && observe apt-cache policy "$@" | awk '/^[^ ]/ { name = $1; sub(/:.*/, "", name) }
-      /^ (\*\*\*|   ) [^ ]/ && $NF > 0 { print name, $(NF - 1) }'
-      ;;
-    dnf)
-      dnf -q --cacheonly --setopt='*.skip_if_unavailable=0' $(dnf_unlocked) repoquery \
-        --available --qf '%{name} %{evr}\n' "$@"
-      ;;
-    zypper) zypper_run --no-refresh search -sx -t package "$@" | awk -F ' *[|] *' '$3 == "package" { print $2, $4 }' ;;
-  esac
+# NAME. Prints "passed=VERSION REASON" for each version that "latest" passes over, and last "deb|rpm NAME INSTALLED
+# OFFERED…". The family moves together, so a pin on any of its packages counts.
+versions_of() (
+  if [ "$(package_manager)" = apt ]; then
+    own=$(dpkg-query --show --showformat 'deb ${Package} ${Version}' -- "$1")
+  else
+    own=$(rpm -q --qf 'rpm %{NAME} %{EVR}' -- "$1")
+  fi || die "The package $1 is not installed."
+  offered=$(versions_offered $(package_family "$1" | cut -d ' ' -f 1)) || exit
+  printf '%s\n' "$offered" | awk -v name="$1" -v line="$own" '
+    $1 == name { line = line " " $2; listed[$2] }
+    $3 !~ /^(free|old)$/ && ($1 == name || !($2 in reason)) { reason[$2] = $3 }
+    END {
+      for (version in listed) if (version in reason) print "passed=" version, reason[version]
+      print line
+    }'
 )
 
 # COMPONENT SCRIPT, which prints the name of its package.
 list_versions() (
-  if line=$({
-    name=$(eval "$2") && offered=$(versions_offered "$name") || exit
-    if [ "$(package_manager)" = apt ]; then
-      dpkg-query --show --showformat 'deb ${Package} ${Version}' -- "$name"
-    else
-      rpm -q --qf 'rpm %{NAME} %{EVR}' -- "$name"
-    fi || exit
-    printf '%s\n' "$offered" | awk -v name="$name" '$1 == name { sub(/^0:/, "", $2); printf " %s", $2 }'
-  } 2>&1); then
-    mark=''
-  else
-    mark='- '
-  fi
-  printf 'component=%s %s%s\n' "$1" "$mark" "$(printf '%s\n' "$line" | tail -n 1)"
-  [ -n "$mark" ] || repository_ties "$(printf '%s\n' "$line" | tail -n 1 | cut -d ' ' -f 3)"
+  mark=''
+  said=$({ name=$(eval "$2") && versions_of "$name"; } 2>&1) || mark='- '
+  line=$(printf '%s\n' "$said" | tail -n 1)
+  printf 'component=%s %s%s\n' "$1" "$mark" "$line"
+  [ -z "$mark" ] || exit 0
+  printf '%s\n' "$said" | sed -n '/^passed=/p'
+  repository_ties "$(printf '%s\n' "$line" | cut -d ' ' -f 3)"
 )
 
-# VERSION. Prints tie=FILE:LINE for each repository URL with its series. The URL itself may contain a password.
+# VERSION. Prints tie=FILE:LINE for each repository that has its series in the URL, the suite or the component.
+# The line itself may contain a password.
 repository_ties() (
   series=$(printf '%s\n' "${1#*:}" | sed -n 's/^\([0-9]*\)\.\([0-9]*\).*/\1\\.\2/p' | grep .) || exit 0
-  grep -HnsE "^[^#]*:/[^ #]*/v?$series/" /etc/apt/sources.list /etc/apt/sources.list.d/*.list \
-    /etc/apt/sources.list.d/*.sources /etc/yum.repos.d/*.repo /etc/zypp/repos.d/*.repo |
+  grep -HnsE "^([^#]*:/|Suites:|Components:)([^#]*[^0-9.#])?$series([^0-9.]|\$)" /etc/apt/sources.list \
+    /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources /etc/yum.repos.d/*.repo /etc/zypp/repos.d/*.repo |
     cut -d : -f 1,2 | sed 's/^/tie=/'
+)
+
+# FAMILY ARGUMENTS. Like updates_pending for an upgrade of the product. It lifts the holds, locks and excludes on these
+# names, and prints "lifted=NAME" for each. Those on other packages stand.
+product_changes() (
+  locks=$(package_locks)
+  q_unlocked=$(echo "$1" | lines_matching "$locks")
+  changes=$(updates_pending "$2" '') || exit
+  locked=$(printf '%s\n' "$changes" | sed -n 's/^ready=//p' | lines_matching "$locks")
+  others=$(printf '%s\n' "$locked" | awk -v own=" $(echo "$1" | xargs) " 'NF && !index(own, " " $1 " ")')
+  [ -z "$others" ] || rpm_locks_allow "$others" ||
+    die "This would also change $(echo "$others" | cut -d ' ' -f 1 | xargs), which is held, locked or excluded on" \
+      "this host. Release it, or add it to the setting companion-packages if it belongs to the product."
+  printf '%s\n' "$changes"
+  printf '%s\n' "$locked" | lines_matching "$1" | sed 's/ .*//; s/^/lifted=/'
+)
+
+# UPDATES. A lock of dnf or zypper may cover only some versions or one repository, so they are asked with it in force.
+rpm_locks_allow() (
+  [ "$(package_manager)" != apt ] || exit
+  [ -n "$q_unlocked" ] || exit 0
+  q_unlocked=''
+  allowed=$(updates_pending "$(updates_arguments "$1")" '' 2>/dev/null | sed -n 's/^ready=//p' | cut -d ' ' -f 1-3)
+  ! echo "$1" | cut -d ' ' -f 1-3 | grep -vxF "$allowed" >/dev/null
 )
 
 # VERSION NAME… The updates that bring these packages and their families to that version, with what they depend on.
 list_changes_to() (
-  wanted=$1 q_unlocked=yes
+  wanted=$1
   shift
   family=$(package_family "$@" | cut -d ' ' -f 1 | grep .) || die "The package $* is not installed."
-  installed=$(packages_installed) && offered=$(versions_offered $family) || exit
-  due=$(printf '%s\n' "$installed" = "$offered" |
-    awk -v wanted="$wanted" '$0 == "=" { offers = 1 } !offers { has[$1] = $2 $3; next }
-    { sub(/^0:/, "", $2) } $2 "" == wanted && has[$1] != wanted && !seen[$1]++ { print $1, "-", wanted }')
-  changes=$([ -z "$due" ] || updates_pending "$(updates_arguments "$due")" '' 2>&1) ||
+  installed=$(packages_installed) && targets=$(family_targets "$wanted" "$1" "$family" "$installed") || exit
+  due=$(printf '%s\n' "$targets" | sed '/^behind=/d')
+  q_replaced=$(replaced_names "$due")
+  changes=$([ -z "$due" ] || product_changes "$family" "$(updates_arguments "$due")" 2>&1) ||
     die "$(printf '%s\n' "$changes" | tail -n 3 | tr -s '\n ' ' ')"
   # The package manager sees nothing to do for a version that is half installed.
   changes=$(printf '%s\n' "$changes" "$installed" |
-    awk -v names=" $(echo "$family" | xargs) " -v wanted="$wanted" '/^ready=/ { print }
+    awk -v names=" $(echo "$family" | xargs) " -v wanted="$wanted" '/^(ready|lifted)=/ { print }
     $3 == "partly" && $2 "" == wanted && index(names, " " $1 " ") { print "ready=" $1, $2, $2 }')
-  printf '%s\n' "$changes" "$installed" | awk -v name="$1" -v wanted="$wanted" '
-    ($1 == "ready=" name && $3 "" == wanted) || ($1 == name && $2 "" == wanted) { found = 1 } END { exit !found }' ||
+  changed=$(printf '%s\n' "$changes" | sed -n 's/^ready=//p')
+  printf '%s\n' "$changed" "$installed" | awk -v name="$1" -v wanted="$wanted" '
+    $1 == name && ($2 "" == wanted || $3 "" == wanted || $3 == "-") { found = 1 } END { exit !found }' ||
     die "The package manager cannot install $1 $wanted. Try it on the host to see why."
-  for name in ${shared_packages-}; do
-    ! echo "$family" | grep -qxFe "$name" || continue
-    case $changes in
-      *"ready=$name "*) die "This would also change $name, which another cluster on this host runs." ;;
-    esac
+  for name in $(replaced_names "$changed"); do
+    case " $q_replaced " in *" $name "*) ;; *) die "This would remove $name, which has no successor." ;; esac
+  done
+  for name in $(echo "$changed" | lines_matching "${shared_packages-}" | cut -d ' ' -f 1); do
+    echo "$family" | grep -qxFe "$name" || die "This would also change $name, which another cluster on this host runs."
   done
   printf '%s\n' "$changes"
+  printf '%s\n' "$changed" "$targets" | awk '!/^behind=/ { moves[$1]; next } !(substr($0, 8) in moves)'
   printf '%s\n' "$installed" | sed 's/^/installed=/'
 )
 
@@ -95,6 +115,16 @@ list_changes_to() (
 version_download() {
   secured_extend $(printf '%s\n' "${planned_updates-}" | cut -d ' ' -f 1) && updates_download
 }
+
+# COMMAND… Runs a check with the downloaded packages as further arguments.
+with_downloaded_files() (
+  files=$(trial_files) ||
+    not_verified "The run checks the packages after their download, before any node goes offline."
+  while read -r file; do set -- "$@" "$file"; done <<FILES
+$files
+FILES
+  "$@"
+)
 
 # PATH COMMAND… For a further component: runs a check with $program set to the downloaded version of this program.
 try_downloaded() (
@@ -108,15 +138,4 @@ try_downloaded() (
     213) echo "The new version was not tried. $said" ;;
     *) die "$said" ;;
   esac
-)
-
-check_holds() (
-  [ "$installed_by" = deb ] || not_applicable
-  held=$(observe dpkg-query --show --showformat '${db:Status-Want} ${Package}\n' | sed -n 's/^hold //p' | grep .) ||
-    not_applicable
-  held=$({
-    package_family $packages
-    printf '%s\n' "${planned_updates-}"
-  } | cut -d ' ' -f 1 | sort -u | grep -xFe "$held" | xargs)
-  [ -z "$held" ] || die "apt holds $held. The upgrade overrides the hold, and then sets it again."
 )

@@ -15,28 +15,37 @@ start_host() { # packages…
   lab put 1 /opt/tests "$source_dir"/tests/library/*.sh
 }
 try() { on 1 "sh /opt/tests/on-host.sh /opt/library $*"; }
+try_policy() { on 1 "sh /opt/tests/policy-on-host.sh /opt/library $*"; }
 
 case_debian() {
   start_host
   try job_environment service_ends service_stops systems_stop service_starts
   try look_alikes container rights tarball_owner failed_start one_restart apt_files apt_interrupted apt_repository
+  try_policy runtime renamed series_in_source killed_with_hold before_power_cut
+  lab off 1
+  lab on 1
+  try_policy after_power_cut
 }
 
 case_checks() {
   start_host
   try reboot_reason boot_services boot_mounts startable space_and_noexec trial half_configured apt_pending apt_updates update_space
+  on 1 'sh /opt/tests/apt-policy.sh /opt/library'
 }
 
 # As on Red Hat's systems, sh is bash and awk is gawk.
 case_dnf() {
-  start_host dnf createrepo-c gawk
+  start_host dnf dnf-plugins-core createrepo-c gawk
+  on 1 "find /usr/lib -path '*/dnf-plugins/local.py' -delete" # Debian enables this plugin, and Red Hat does not
   on 1 'ln -sf bash /bin/sh; runuser -u admin sh /opt/tests/quick.sh /opt/library'
   try dnf look_alikes rights tarball_owner failed_start
+  try_policy dnf_locks dnf_priorities
 }
 
 case_zypper_and_pip() {
   start_host zypper createrepo-c python3-pip
   try zypper pip
+  try_policy zypper_locks zypper_priorities
 }
 
 # The output of `system new` reports nothing as ready and cannot be planned with. Once its poll is written, it works.

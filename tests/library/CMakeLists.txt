@@ -14,3 +14,7 @@ file(APPEND ${quorate_test_list} "host_certificates integration quoratectl\n")
 add_test(NAME host_definitions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/definitions.sh ${CMAKE_SOURCE_DIR}/resources/standard)
 set_tests_properties(host_definitions PROPERTIES LABELS integration TIMEOUT 120)
 file(APPEND ${quorate_test_list} "host_definitions integration quoratectl\n")
+
+add_test(NAME host_apt_policy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/apt-policy.sh ${CMAKE_SOURCE_DIR}/resources/standard)
+set_tests_properties(host_apt_policy PROPERTIES LABELS integration TIMEOUT 120 SKIP_RETURN_CODE 77)
+file(APPEND ${quorate_test_list} "host_apt_policy integration quoratectl\n")

@@ -135,6 +135,12 @@ STAND_INS
   succeeds check_rpm_series
   target_version=11.4.8
   refuses 'refuse to replace MariaDB 10.11' check_rpm_series
+  (
+    package_dir='' planned_updates='MariaDB-server 10.11.9-1 11.4.8-1' QUORATE_DIR=$work
+    refuses 'after their download' check_rpm_series
+    mkdir updates && touch updates/server.rpm && echo "$planned_updates" >updates/planned
+    refuses 'refuse to replace MariaDB 10.11' check_rpm_series
+  )
   scripts='useradd mysql'
   succeeds check_rpm_series
 }

@@ -138,6 +138,23 @@ test_shared_space() {
   refuses 'failed with status' needs_fit "a 1 0 $work"
 }
 
+# dnf 5 has its versionlock built in. Only a star in disable_excludes lifts it.
+test_dnf_five_locks() {
+  installed_by=rpm package_dir=$work
+  export work
+  stand_in lslocks true
+  stand_in grep 'case $* in
+      */versionlock.toml) exec "$real" "$1" "$2" "$work/versionlock.toml" ;;
+    esac
+    exec "$real" "$@"'
+  printf '%s\n' 'version = "1.0"' '[[packages]]' 'name = "kube*"' '[[packages.conditions]]' 'key = "evr"' >versionlock.toml
+  stand_in dnf 'case $* in *disable_excludes=all,\**) ;; *) echo "filtered out by versionlock"; exit 1 ;; esac'
+  printf '%s\n' kubelet evr | prints kubelet locked_lines
+  succeeds rpm_planned 'kubelet 1-1 2-1'
+  q_keeps_locks=yes
+  refuses versionlock rpm_planned 'kubelet 1-1 2-1'
+}
+
 # The date of uutils cannot read the last day of the year 9999, which means "no end" in a certificate.
 test_endless_certificate() {
   stand_in date 'case $* in *9999*) echo "date: invalid date" >&2; exit 1 ;; esac; exec "$real" "$@"'

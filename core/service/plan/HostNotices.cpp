@@ -8,9 +8,9 @@ namespace quorate::service {
 namespace {
 
 // From resources/standard/package.yaml and core/system/HostChecks.cpp.
-const QStringList kNoticeChecks{QStringLiteral("way-back"), QStringLiteral("held-packages"),
-                                QStringLiteral("automatic-updates"),
-                                QStringLiteral("ignored-hooks")};
+const QStringList kNoticeChecks{
+    QStringLiteral("way-back"), QStringLiteral("held-packages"), QStringLiteral("packages-behind"),
+    QStringLiteral("automatic-updates"), QStringLiteral("ignored-hooks")};
 
 std::map<NodeId, procedure::InspectionRequest> noticeRequests(const procedure::Plan& plan)
 {

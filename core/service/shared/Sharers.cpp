@@ -205,6 +205,7 @@ void addSharers(HostProfiles& hosts, const Sharers& sharers)
         Variables theirs = sharer.cluster->platform().capabilities().hosts[sharer.theirs].variables;
         QString& held = host.variables[kSharedPackages];
         held = QStringList{held, theirs[QStringLiteral("packages")],
+                           theirs[QStringLiteral("companion_packages")],
                            theirs[QStringLiteral("held_packages")]}
                    .join(u' ')
                    .simplified();

@@ -220,10 +220,19 @@ check_series() {
 # A dry run of rpm runs no scripts, so it cannot meet this refusal.
 # By then, the other packages would have been upgraded.
 check_rpm_series() {
-  [ "$installed_by" = rpm ] && [ -n "$package_dir" ] || not_applicable
+  [ "$installed_by" = rpm ] && [ -n "${package_dir-}${planned_updates-}" ] || not_applicable
   series=$(installed_series) || exit
   case $target_version in "$series".*) exit 0 ;; esac
-  ! observe_list rpm -qp --scripts "$package_dir"/*.rpm | grep -i 'manual upgrade is required' >/dev/null ||
+  if [ -n "${package_dir-}" ]; then
+    accept_series "$package_dir"/*.rpm
+  else
+    with_downloaded_files accept_series
+  fi
+}
+
+# FILE…
+accept_series() {
+  ! observe_list rpm -qp --scripts "$@" | grep -i 'manual upgrade is required' >/dev/null ||
     die "These rpm files refuse to replace MariaDB $series, which is of another release series."
 }
 

@@ -11,9 +11,11 @@ components:
 
 settings:
   - {id: password, title: Password of MariaDB's root user, secret: true, env: MYSQL_PWD, optional: true}
+  # Each of MariaDB's own rpm files has a source of its own.
+  - {id: companion-packages, default: MariaDB-*}
 
 kinds:
-  arbiter: {title: Arbiter, service: garb, upgrade: false}
+  arbiter: {title: Arbiter, service: garb, upgrade: false, settings: {companion-packages: ""}}
 
 discover:
   answers:

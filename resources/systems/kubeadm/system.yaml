@@ -15,7 +15,8 @@ settings:
   - {id: drain-seconds, title: Timeout of a drain in seconds, default: "540"}
   - {id: patches, title: Folder with kubeadm's patches, default: ""}
   - {id: ignore-preflight-errors, title: Checks of kubeadm to ignore, default: ""}
-  - {id: dnf-repository, title: ID of the dnf repository that excludes the packages, default: kubernetes}
+  - {id: companion-packages, default: cri-tools kubernetes-cni}
+  - {id: dnf-repository, title: Has no effect (the excludes of every repository are found), default: kubernetes}
   - {id: node-name, title: Name of the node in Kubernetes, default: ""}
   - {id: members, title: Addresses of the other nodes, default: ""}
   - {id: pki, title: Folder with the certificates, default: /etc/kubernetes/pki}
@@ -118,6 +119,7 @@ probe: {title: API requests, run: probe_api}
 preflight:
   way-back: ~
   held-packages: ~
+  packages-behind: ~
   secured-version: ~
   reverted-files: ~
   drain:
