@@ -22264,6 +22264,74 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Diese Updates stehen weiter aus, weil ihre Abhängigkeiten nicht erfüllbar sind: %1.</translation>
     </message>
     <message>
+        <source>it is a pre-release</source>
+        <translation>es eine Vorabversion ist</translation>
+    </message>
+    <message>
+        <source>a pin on %1 keeps it out</source>
+        <translation>ein Pin auf %1 es fernhält</translation>
+    </message>
+    <message>
+        <source>it would change the package&apos;s vendor on %1</source>
+        <translation>es auf %1 den Hersteller des Pakets ändern würde</translation>
+    </message>
+    <message>
+        <source>its repository has a lower priority on %1</source>
+        <translation>seine Paketquelle auf %1 eine niedrigere Priorität hat</translation>
+    </message>
+    <message>
+        <source>%1 %2 is passed over, because %3</source>
+        <translation>%1 %2 wird übergangen, weil %3</translation>
+    </message>
+    <message>
+        <source>To install such a version, ask for it by its number</source>
+        <translation>Geben Sie die Nummer an, um eine solche Version zu installieren</translation>
+    </message>
+    <message>
+        <source>Only some hosts have %1 %2</source>
+        <translation>Nur einige Hosts haben %1 %2</translation>
+    </message>
+    <message>
+        <source>%1 %2 is installed because you asked for it, although %3.</source>
+        <translation>%1 %2 wird auf Ihren Wunsch installiert, obwohl %3.</translation>
+    </message>
+    <message>
+        <source>Its dependencies cannot be met.</source>
+        <translation>Die Abhängigkeiten lassen sich nicht erfüllen.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 (%3)</source>
+        <translation>%1 auf %2 (%3)</translation>
+    </message>
+    <message>
+        <source>These security fixes cannot be installed: %1.</source>
+        <translation>Diese Sicherheitskorrekturen lassen sich nicht installieren: %1.</translation>
+    </message>
+    <message>
+        <source>The hold, lock or exclude on %1 is lifted only for this upgrade.</source>
+        <translation>Die Sperre oder der Ausschluss von %1 wird nur für dieses Upgrade aufgehoben.</translation>
+    </message>
+    <message>
+        <source>These packages belong to the product, but stay as they are, because no repository offers a version that fits: %1.</source>
+        <translation>Diese Pakete gehören zum Produkt, bleiben aber unverändert, weil keine Paketquelle eine passende Version anbietet: %1.</translation>
+    </message>
+    <message>
+        <source>Install them by hand. To do without one, hold its package or name it with --exclude</source>
+        <translation>Installieren Sie sie von Hand. Um auf eine zu verzichten, halten Sie ihr Paket zurück oder nennen Sie es mit --exclude</translation>
+    </message>
+    <message>
+        <source>Further packages that belong to the product (names or patterns)</source>
+        <translation>Weitere Pakete, die zum Produkt gehören (Namen oder Muster)</translation>
+    </message>
+    <message>
+        <source>The product&apos;s companion packages are staged too</source>
+        <translation>Die Begleitpakete des Produkts sind ebenfalls bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Give their files too, or upgrade from a repository.</source>
+        <translation>Geben Sie auch deren Dateien an, oder führen Sie das Upgrade aus einer Paketquelle aus.</translation>
+    </message>
+    <message>
         <source>These updates are held back: %1.</source>
         <translation>Diese Updates werden zurückgehalten: %1.</translation>
     </message>
@@ -26556,8 +26624,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>--component benötigt --to und lässt sich nicht mit --procedure kombinieren</translation>
     </message>
     <message>
-        <source>a version in the hosts&apos; repositories, or latest for the newest of the installed series</source>
-        <translation>eine Version aus den Paketquellen der Hosts, oder latest für die neueste der installierten Versionsreihe</translation>
+        <source>a version in the hosts&apos; repositories, or latest for the newest of the installed series that their pins and priorities allow</source>
+        <translation>eine Version aus den Paketquellen der Hosts, oder latest für die neueste der installierten Versionsreihe, die ihre Pins und Prioritäten zulassen</translation>
     </message>
     <message>
         <source>the component that --to is for (see: quoratectl updates)</source>
@@ -27261,8 +27329,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Zu ignorierende Prüfungen von kubeadm</translation>
     </message>
     <message>
-        <source>ID of the dnf repository that excludes the packages</source>
-        <translation>ID der dnf-Paketquelle, die die Pakete ausschließt</translation>
+        <source>Has no effect (the excludes of every repository are found)</source>
+        <translation>Ohne Wirkung (die Ausschlüsse aller Paketquellen werden erkannt)</translation>
     </message>
     <message>
         <source>Name of the node in Kubernetes</source>

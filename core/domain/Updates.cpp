@@ -45,6 +45,9 @@ HostUpdates parseHostUpdates(const NodeId& node, const QString& output, bool has
 {
     HostUpdates host{.node = node};
     const QStringList states = updateStateWords();
+    const QMap<QString, QStringList*> lists{{QStringLiteral("unclassified"), &host.unclassified},
+                                            {QStringLiteral("lifted"), &host.lifted},
+                                            {QStringLiteral("behind"), &host.behind}};
     QMap<QString, QString> facts;
     QString fault = hasSucceeded ? QString() : output.trimmed().section(u'\n', -1);
     for (const QString& line : output.split(u'\n')) {
@@ -56,8 +59,12 @@ HostUpdates parseHostUpdates(const NodeId& node, const QString& output, bool has
             host.packages.push_back(hostPackageFrom(value));
         } else if (key == u"tie" && !host.packages.empty()) {
             host.packages.back().ties.append(value.left(kUpdateFactMax));
-        } else if (key == u"unclassified") {
-            host.unclassified.append(value.left(kUpdateFactMax));
+        } else if (key == u"passed" && !host.packages.empty()) {
+            host.packages.back().passedOver[value.section(u' ', 0, 0)] = value.section(u' ', 1, 1);
+        } else if (key == u"cause") {
+            host.causes[value.section(u' ', 0, 0)] = value.section(u' ', 1).left(kUpdateFactMax);
+        } else if (lists.contains(key)) {
+            lists.value(key)->append(value.left(kUpdateFactMax));
         } else if (!states.contains(key)) {
             facts[key] = value.left(kUpdateFactMax);
         } else if (const PackageUpdates one = parseUpdateLines(value); !one.empty()) {

@@ -43,7 +43,8 @@ struct HostPackage {
     QString installed{};
     QStringList offered{}; ///< by the host's repositories
     Text problem{};        ///< why no repository can upgrade it; empty: one can
-    QStringList ties{};    ///< "FILE:LINE" of each repository whose URL has the installed series
+    QStringList ties{};    ///< "FILE:LINE" of each repository that names the installed series
+    QMap<QString, QString> passedOver{}; ///< offered versions that "latest" avoids, with the reason
     bool operator==(const HostPackage&) const = default;
 };
 
@@ -61,6 +62,9 @@ struct HostUpdates {
     QMap<QString, QString> installed{};
     std::vector<HostPackage> packages{}; ///< one for each component; none on a witness
     QStringList unclassified{};          ///< updates whose repository does not mark security fixes
+    QMap<QString, QString> causes{};     ///< what blocks each blocked update, as far as it is known
+    QStringList lifted{};                ///< packages whose hold, lock or exclude an upgrade lifts
+    QStringList behind{};                ///< packages of the product that an upgrade cannot move
     bool isFiltered = false; ///< the script has applied the operator's choice of updates
     bool operator==(const HostUpdates&) const = default;
 

@@ -10,6 +10,9 @@ namespace {
 
 using PackagesByHost = std::map<QString, HostPackage>;
 
+constexpr QLatin1String kPreRelease("pre-release"); // resources/standard/versions-offered.sh
+constexpr qsizetype kPassedNamedMax = 3;            ///< the newest for each reason
+
 bool isOlderPackage(PackageFormat format, const QString& left, const QString& right)
 {
     return std::is_lt(comparePackageVersions(format, left, right));
@@ -19,6 +22,22 @@ void sortVersions(QStringList& versions, PackageFormat format)
 {
     versions.removeDuplicates();
     std::ranges::sort(versions, std::bind_front(isOlderPackage, format));
+}
+
+/// One host's reason is enough, because all hosts get the same version.
+std::optional<PassedVersion> passedOn(const PackagesByHost& hosts, const QString& version)
+{
+    std::optional<PassedVersion> passed;
+    for (const auto& [node, own] : hosts) {
+        const QString reason = own.passedOver.value(version);
+        if (!reason.isEmpty() && !passed) {
+            passed = PassedVersion{version, reason};
+        }
+        if (passed && passed->reason == reason) {
+            passed->nodes.append(node);
+        }
+    }
+    return passed;
 }
 
 void fillOffer(VersionOffer& offer, const PackagesByHost& hosts)
@@ -48,7 +67,9 @@ void fillOffer(VersionOffer& offer, const PackagesByHost& hosts)
                 offer.lacking[version].append(node);
             }
         }
-        if (!offer.lacking.contains(version)) {
+        if (const auto passed = passedOn(hosts, version)) {
+            offer.passedOver.push_back(*passed);
+        } else if (!offer.lacking.contains(version)) {
             offer.available.append(version);
         }
     }
@@ -72,10 +93,29 @@ QString bestMatch(const QStringList& versions, const QString& wanted)
     return found == versions.rend() ? QString() : *found;
 }
 
+/// The version that `wanted` asks for although it is passed over; may be empty. A series does not
+/// ask for one while it is installed, and a number alone never asks for a pre-release.
+QString passedMatch(const VersionOffer& offer, const QString& wanted)
+{
+    constexpr int kAllNumbers = 0;
+    const QString number = seriesOf(wanted, kAllNumbers);
+    const bool isInstalled = !bestMatch({offer.installed.last()}, wanted).isEmpty();
+    QStringList versions;
+    for (const PassedVersion& passed : offer.passedOver) {
+        const bool isNamed = !isInstalled || seriesOf(passed.version, kAllNumbers) == number;
+        if (isNamed && (passed.reason != kPreRelease || withoutEpoch(wanted) != number)) {
+            versions.append(passed.version);
+        }
+    }
+    return bestMatch(versions, wanted);
+}
+
 Error notAvailable(const VersionOffer& offer, const Text& why)
 {
+    const Text passed = offer.passedOverText();
     return makeError(
-        ErrorKind::Precondition, QStringLiteral("version-not-available"), why,
+        ErrorKind::Precondition, QStringLiteral("version-not-available"),
+        passed.isEmpty() ? why : Text::sentences({why, passed}),
         offer.available.isEmpty()
             ? Text::tr("No version above %1 is available on all hosts. Check their repositories")
                   .arg(offer.installed.first())
@@ -112,6 +152,45 @@ Error notInRepository(const VersionOffer& offer, const QString& wanted, const QS
 }
 
 } // namespace
+
+Text PassedVersion::why() const
+{
+    if (reason == kPreRelease) {
+        return Text::tr("it is a pre-release");
+    }
+    if (reason == u"pin") {
+        return Text::tr("a pin on %1 keeps it out").arg(Text::list(nodes));
+    }
+    if (reason == u"vendor") {
+        return Text::tr("it would change the package's vendor on %1").arg(Text::list(nodes));
+    }
+    return Text::tr("its repository has a lower priority on %1").arg(Text::list(nodes));
+}
+
+const PassedVersion* VersionOffer::passed(const QString& version) const
+{
+    const auto found = std::ranges::find(passedOver, version, &PassedVersion::version);
+    return found == passedOver.end() ? nullptr : &*found;
+}
+
+Text VersionOffer::passedOverText(const QString& above) const
+{
+    TextList parts;
+    QStringList reasons;
+    for (auto one = passedOver.rbegin(); one != passedOver.rend(); ++one) {
+        const bool isAbove = above.isEmpty() || isOlderPackage(format, above, one->version);
+        if (isAbove && reasons.count(one->reason) < kPassedNamedMax) {
+            reasons.append(one->reason);
+            parts.append(Text::tr("%1 %2 is passed over, because %3")
+                             .arg(package, one->version, one->why()));
+        }
+    }
+    if (parts.isEmpty()) {
+        return {};
+    }
+    parts.append(Text::tr("To install such a version, ask for it by its number"));
+    return Text::sentences(parts);
+}
 
 QString VersionOffer::latest() const { return bestMatch(available, installedSeries(*this)); }
 
@@ -169,14 +248,23 @@ Result<QString> chooseVersion(const VersionOffer& offer, const QString& wanted)
     if (QString found = bestMatch(offer.available, prefix); !found.isEmpty()) {
         return found;
     }
+    const QString asked = wanted == kLatest ? QString() : passedMatch(offer, prefix);
+    if (!asked.isEmpty() && !offer.lacking.contains(asked)) {
+        return asked;
+    }
     for (const auto& [version, nodes] : offer.lacking) {
-        if (!bestMatch({version}, prefix).isEmpty()) {
+        const bool counts = version == asked || offer.passed(version) == nullptr;
+        if (counts && !bestMatch({version}, prefix).isEmpty()) {
             return fail(notInRepository(offer, prefix, nodes,
                                         Text::tr("The repositories of %1 do not offer %2 %3")
                                             .arg(Text::list(nodes), offer.package, version)));
         }
     }
     if (wanted == kLatest || !bestMatch({newest}, prefix).isEmpty()) {
+        if (offer.passed(newest) != nullptr) {
+            return fail(notAvailable(
+                offer, Text::tr("Only some hosts have %1 %2").arg(offer.package, newest)));
+        }
         return newest;
     }
     if (isOlderPackage(offer.format, withoutEpoch(prefix), withoutEpoch(newest))) {

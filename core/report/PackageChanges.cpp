@@ -60,7 +60,8 @@ PackageChanges packageChanges(const run::RunView& view, const procedure::Plan& p
                                   QLatin1String(reboot)));
     }
     for (const procedure::PlanWarning& notice : plan.warnings) {
-        if (notice.id == u"updates-blocked" || notice.id == u"updates-held") {
+        if (notice.id == u"updates-blocked" || notice.id == u"updates-held"
+            || notice.id == u"security-fix-blocked") {
             all.notes.append(notice.text.english());
         }
     }

@@ -124,6 +124,7 @@ quorate_library(NAME service
     plan/Preflight.cpp
     plan/RepositoryUpgrade.cpp
     plan/SavedPlan.cpp
+    plan/UpdateNotices.cpp
     plan/UpdateQueries.cpp
     plan/UpgradeService.h
     plan/UpgradeServiceImpl.cpp

@@ -22,12 +22,12 @@ apt_obstacle() (
   if ! plan=$("$@" 2>&1); then
     ! "$@" $(apt_unpinned) >/dev/null 2>&1 || exit 0
     unmet=$(printf '%s\n' "$plan" | awk '!/^ / { listed = /unmet dependencies/; next } listed' | paste -sd ';')
-    echo "${unmet:-apt cannot install it}." | tr -s ' ' | sed 's/^ //; s/ : /: /g'
+    echo "${unmet:-apt cannot install it}" | tr -s ' ' | sed 's/^ //; s/ : /: /g'
     exit
   fi
   ! printf '%s\n' "$plan" | awk '/^Inst / { print $2 }' | grep -xF "$kept" >/dev/null || exit 0
   removed=$(printf '%s\n' "$plan" | awk '/^Remv / { print $2 }' | xargs)
-  if [ -n "$removed" ]; then echo "It would remove $removed."; else echo 'apt keeps it back.'; fi
+  if [ -n "$removed" ]; then echo "It would remove $removed"; else echo 'apt keeps it back'; fi
 )
 
 # UPDATES. Fails with the solver's reason unless they could be installed if nothing were held.
@@ -49,7 +49,7 @@ rpm_obstacles() (
   [ -n "$1" ] && ! cause=$(rpm_solve "$1") || exit 0
   echo "$1" | while read -r name versions; do
     if [ $((questions_left -= 1)) -lt 0 ]; then
-      echo "cause=$name It is one of many that cannot be installed together."
+      echo "cause=$name It is one of many that cannot be installed together"
     elif ! cause=$(rpm_solve "$name $versions" </dev/null); then
       printf '%s\n' "cause=$name $cause"
     fi

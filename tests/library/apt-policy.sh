@@ -199,7 +199,7 @@ test_security_fixes() {
     succeeds list_updates db
     equal "$(facts 'ready|blocked|held' | sed 's/ 1 2 security//g')" \
       'blocked=conflicting,blocked=needy,held=db,held=excluded,held=frozen,held=pinned,held=plugin,held=waiting,ready=fine'
-    equal "$(facts cause)" 'cause=conflicting It would remove obsolete.,cause=needy needy: Depends: absent but it is not installable.'
+    equal "$(facts cause)" 'cause=conflicting It would remove obsolete,cause=needy needy: Depends: absent but it is not installable'
   done
 }
 

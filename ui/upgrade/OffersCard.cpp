@@ -91,14 +91,16 @@ Text repositoryState(const UpdateSurvey& hosts, bool hasOffers, TimePoint now)
         return Text::tr("The hosts' updates have not been read yet.");
     }
     TextList doubts = product::doubtsAbout(hosts, now);
+    TextList passed;
     for (const product::VersionOffer& offer : product::versionOffers(hosts)) {
         doubts.append(offer.problem);
+        passed.append(offer.passedOverText(offer.latest()));
     }
     doubts.removeAll(Text());
     return Text::sentences({doubts.isEmpty() && !hasOffers
                                 ? Text::tr("No upgrade or update is available for all hosts")
                                 : doubts.value(0),
-                            product::patchNews(hosts, now).ageText(now)});
+                            Text::sentences(passed), product::patchNews(hosts, now).ageText(now)});
 }
 
 } // namespace

@@ -12,8 +12,7 @@ namespace quorate::service {
 namespace {
 
 constexpr qsizetype kPlannedUpdatesMax =
-    120'000;                                 ///< characters; Linux allows 128 KiB for a variable
-constexpr qsizetype kUpdatesNamedMax = 1000; ///< characters in a notice
+    120'000; ///< characters; Linux allows 128 KiB for a variable
 
 /// Whether the host would be taken out of service for nothing.
 bool hasNothingToPatch(const procedure::Plan& plan, const HostUpdates& host)
@@ -25,62 +24,6 @@ bool hasNothingToPatch(const procedure::Plan& plan, const HostUpdates& host)
                          && !step.closesObligation && !procedure::takesUpdates(step.act)
                          && (step.when != procedure::When::RebootNeeded || host.needsReboot());
               });
-}
-
-Text firstUpdates(TextList items)
-{
-    qsizetype length = 0;
-    const auto end = std::ranges::find_if(items, [&length](const Text& item) {
-        length += item.english().size();
-        return length > kUpdatesNamedMax;
-    });
-    if (const qsizetype more = items.end() - end; more > 0) {
-        items.resize(items.size() - more);
-        items.append(Text::tr("and %1 more").arg(more));
-    }
-    return Text::join(items, ", ");
-}
-
-TextList updatesInState(const UpdateSurvey& hosts, PackageUpdate::State state,
-                        bool securityOnly = false)
-{
-    TextList names;
-    for (const HostUpdates& host : hosts) {
-        for (const PackageUpdate& update : host.withState(state)) {
-            if (!names.contains(Text(update.name)) && (update.isSecurity || !securityOnly)) {
-                names.append(update.name);
-            }
-        }
-    }
-    return names;
-}
-
-/// The planned packages of which the hosts' repositories have different versions.
-TextList unevenUpdates(UpdateSurvey hosts)
-{
-    const TextList planned = updatesInState(hosts, PackageUpdate::State::Ready);
-    for (HostUpdates& host : hosts) {
-        for (const PackageUpdate& update : host.updates) {
-            host.installed[update.name] = update.to;
-        }
-    }
-    TextList texts;
-    for (const product::VersionDifference& difference : product::differencesBetween(hosts)) {
-        if (planned.contains(difference.subject)) {
-            texts.append(difference.text());
-        }
-    }
-    return texts;
-}
-
-TextList unclassifiedUpdates(const UpdateSurvey& hosts)
-{
-    QStringList names;
-    for (const HostUpdates& host : hosts) {
-        names += host.unclassified;
-    }
-    names.removeDuplicates();
-    return verbatim(names);
 }
 
 bool choosesUpdates(const PlanRequest& request)
@@ -95,41 +38,29 @@ Error cannotChooseUpdates(const procedure::Plan& plan)
                      Text::tr("Plan again without choosing among them"));
 }
 
-/// What a plan leaves undone. `idle` are the hosts that need nothing.
-std::vector<procedure::PlanWarning> updateNotices(const UpdateSurvey& hosts, const TextList& idle)
+/// It is "up-to-date" only if no security fix is, or may be, left undone.
+Error nothingToInstall(const UpdateSurvey& hosts, const TextList& idle,
+                       const ResolvedRequest& resolved)
 {
-    std::vector<procedure::PlanWarning> notices;
-    const auto add = [&notices](const char* id, Severity severity, const Text& text,
-                                const TextList& items) {
-        if (!items.isEmpty()) {
-            notices.push_back({QLatin1String(id), severity, text.arg(firstUpdates(items))});
-        }
-    };
-    add("updates-differ", Severity::Warning,
-        Text::tr("The hosts would not end up with the same versions (%1). Check that they use the "
-                 "same repositories."),
-        unevenUpdates(hosts));
-    add("updates-blocked", Severity::Info,
-        Text::tr("These updates stay pending, because their dependencies cannot be met: %1."),
-        updatesInState(hosts, PackageUpdate::State::Blocked));
-    add("updates-held", Severity::Info, Text::tr("These updates are held back: %1."),
-        updatesInState(hosts, PackageUpdate::State::Held));
-    add("security-held", Severity::Info,
-        Text::tr("These security fixes are held back: %1. Upgrade the product to install its own."),
-        updatesInState(hosts, PackageUpdate::State::Held, /*securityOnly=*/true));
-    add(kUnclassified.data(), Severity::Info,
-        Text::tr("These updates may be security fixes, but their repository does not say, so they "
-                 "stay pending: %1. Install all updates, or exclude these."),
-        unclassifiedUpdates(hosts));
-    add("up-to-date", Severity::Info,
-        Text::tr("These hosts have nothing to install and are left out: %1."), idle);
-    return notices;
+    PlanWarnings notices = updateNotices(hosts, {});
+    std::ranges::copy(resolved.notices, std::back_inserter(notices));
+    const Text why = withNoticeTexts(
+        Text::tr("There is nothing to install on %1").arg(Text::list(idle)), notices);
+    if (auto blocked = blockedFixError(notices); blocked && resolved.request.to.isEmpty()) {
+        blocked->message = why;
+        return *blocked;
+    }
+    const bool hasDoubt =
+        std::ranges::count(notices, kUnclassified, &procedure::PlanWarning::id) > 0;
+    return makeError(ErrorKind::Precondition,
+                     hasDoubt ? kUnclassified : QLatin1String("up-to-date"), why);
 }
 
 Result<procedure::Plan> planForUpdates(const Context& context, const ProcedureLibrary& library,
-                                       ClusterService& cluster, PlanRequest request,
+                                       ClusterService& cluster, const ResolvedRequest& resolved,
                                        const procedure::Plan& draft, const UpdateSurvey& hosts)
 {
+    PlanRequest request = resolved.request;
     const auto updates = installableUpdates(hosts, context.clock->now());
     if (!updates) {
         return fail(updates.error());
@@ -147,13 +78,7 @@ Result<procedure::Plan> planForUpdates(const Context& context, const ProcedureLi
         }
     }
     if (needy.empty()) {
-        TextList parts{Text::tr("There is nothing to install on %1").arg(Text::list(idle))};
-        std::ranges::transform(updateNotices(hosts, {}), std::back_inserter(parts),
-                               &procedure::PlanWarning::text);
-        return fail(ErrorKind::Precondition,
-                    unclassifiedUpdates(hosts).isEmpty() ? QLatin1String("up-to-date")
-                                                         : kUnclassified,
-                    Text::sentences(parts));
+        return fail(nothingToInstall(hosts, idle, resolved));
     }
     request.updates = *updates;
     auto plan = planNow(context, library, cluster, request);
@@ -192,9 +117,10 @@ Result<UpdatesByNode> installableUpdates(const UpdateSurvey& hosts, TimePoint no
 }
 
 Async<procedure::Plan> withUpdates(const Context& context, const ProcedureLibrary& library,
-                                   ClusterService& cluster, const PlanRequest& request,
+                                   ClusterService& cluster, const ResolvedRequest& resolved,
                                    const procedure::Plan& draft)
 {
+    const PlanRequest& request = resolved.request;
     const systems::DefinitionPtr definition = cluster.platform().capabilities().definition;
     UpdateActions actions;
     for (const procedure::PlanStep& step : draft.steps) {
@@ -219,7 +145,7 @@ Async<procedure::Plan> withUpdates(const Context& context, const ProcedureLibrar
                        // The status has aged while the indexes were refreshed.
                        return andThen(refreshSharers(context, cluster), [=, &context, &cluster](
                                                                             const StatusPtr&) {
-                           return planForUpdates(context, library, cluster, request, draft, hosts);
+                           return planForUpdates(context, library, cluster, resolved, draft, hosts);
                        });
                    });
 }

@@ -1,22 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/service/plan/RepositoryUpgrade.h"
+#include "core/service/plan/UpdateNotices.h"
 #include "core/service/plan/UpdateQueries.h"
 
 namespace quorate::service {
-
-/// The notice, or the error if nothing else is to do, about updates that `securityOnly` leaves out
-/// although they may fix security problems.
-inline constexpr QLatin1String kUnclassified("updates-unclassified");
 
 /// The updates that are ready on each host. Errors: "updates-unknown", "updates-too-many".
 [[nodiscard]] Result<UpdatesByNode> installableUpdates(const UpdateSurvey& hosts, TimePoint now);
 
 /// If `draft` installs updates, asks its hosts for them and plans again with exactly those, leaving
-/// out the hosts that need nothing. Errors: "updates-unknown", "updates-too-many", "up-to-date".
+/// out the hosts that need nothing. Errors: "updates-unknown", "updates-too-many", "up-to-date",
+/// and those in UpdateNotices.h.
 [[nodiscard]] Async<procedure::Plan>
 withUpdates(const Context& context, const ProcedureLibrary& library, ClusterService& cluster,
-            const PlanRequest& request, const procedure::Plan& draft);
+            const ResolvedRequest& resolved, const procedure::Plan& draft);
 
 /// The standard procedure that patches a system's hosts.
 [[nodiscard]] inline ProcedureId patchProcedureOf(const SystemKind& system)

@@ -97,13 +97,37 @@ Result<ResolvedRequest> withPinnedPackages(ResolvedRequest resolved, const Updat
             resolved.request.updates[host.node] = updates->at(host.node);
         }
     }
+    std::ranges::move(productNotices(hosts), std::back_inserter(resolved.notices));
     if (!resolved.request.updates.empty()) {
         return resolved;
     }
-    TextList parts{Text::tr("Every node already runs %1").arg(resolved.request.to)};
-    std::ranges::transform(resolved.notices, std::back_inserter(parts),
-                           &procedure::PlanWarning::text);
-    return fail(ErrorKind::Precondition, idleCode, Text::sentences(parts));
+    return fail(ErrorKind::Precondition, idleCode,
+                withNoticeTexts(Text::tr("Every node already runs %1").arg(resolved.request.to),
+                                resolved.notices));
+}
+
+/// How the version that was chosen for `wanted` relates to the others.
+PlanWarnings versionNotices(const product::VersionOffer& offer, const QString& wanted,
+                            const QString& chosen)
+{
+    if (const product::PassedVersion* passed = offer.passed(chosen)) {
+        return {{QStringLiteral("version-by-number"), Severity::Info,
+                 Text::tr("%1 %2 is installed because you asked for it, although %3.")
+                     .arg(offer.package, chosen, passed->why())}};
+    }
+    PlanWarnings notices;
+    const bool isOpen =
+        wanted == product::kLatest || wanted == seriesOf(chosen, offer.component.seriesNumbers);
+    if (const Text passed = offer.passedOverText(chosen); isOpen && !passed.isEmpty()) {
+        notices.push_back({QStringLiteral("version-passed-over"), Severity::Info, passed});
+    }
+    if (wanted == product::kLatest && !offer.beyondSeries().isEmpty()) {
+        notices.push_back({QStringLiteral("newer-series"), Severity::Info,
+                           Text::tr("%1 is available too, but belongs to a newer "
+                                    "series. To install it, ask for it by its number.")
+                               .arg(offer.beyondSeries())});
+    }
+    return notices;
 }
 
 struct VersionLookup {
@@ -131,14 +155,8 @@ struct VersionLookup {
             }
             return fail(version.error());
         }
-        ResolvedRequest resolved{request};
+        ResolvedRequest resolved{request, versionNotices(offer, wanted, *version)};
         resolved.request.to = resolved.request.parameters[kVersionParameter] = *version;
-        if (wanted == product::kLatest && !offer.beyondSeries().isEmpty()) {
-            resolved.notices.push_back({QStringLiteral("newer-series"), Severity::Info,
-                                        Text::tr("%1 is available too, but belongs to a newer "
-                                                 "series. To install it, ask for it by its number.")
-                                            .arg(offer.beyondSeries())});
-        }
         return resolved;
     }
 

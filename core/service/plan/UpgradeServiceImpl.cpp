@@ -72,7 +72,7 @@ Async<procedure::Plan> planResolved(Context& context, const ProcedureLibrary& li
     if (!draft || resolved.request.saved) {
         return ready<procedure::Plan>(draft);
     }
-    return andThen(withUpdates(context, library, cluster, resolved.request, *draft),
+    return andThen(withUpdates(context, library, cluster, resolved, *draft),
                    [&context, &cluster, notices = resolved.notices](procedure::Plan whole) {
                        std::ranges::copy(notices, std::back_inserter(whole.warnings));
                        return withHostNotices(context, cluster, whole);

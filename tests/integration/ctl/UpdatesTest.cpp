@@ -106,5 +106,107 @@ TEST_F(CtlUpdates, APlanWarnsOfALaggingMirrorAndNotesWhatStaysPending)
     EXPECT_EQ(ids.join(u' '), u"updates-differ=warning updates-blocked=info updates-held=info");
 }
 
+TEST_F(CtlUpdates, ABlockedSecurityFixFailsAPatchThatHasNothingElseToDo)
+{
+    hosts.write("b/facts", "installed=tool 2\n");
+    hosts.write("a/facts", "installed=tool 2\nheld=demo 1 2 security\nblocked=other 1 2\n");
+    EXPECT_TRUE(call("patch --yes").output.contains("security fixes are held back: demo"));
+    hosts.write("c/facts", "installed=tool 2\nblocked=ssl 1 2 security\nunclassified=foreign\n"
+                           "cause=ssl It would remove tool\n");
+    const Said said = call("patch --yes", 1);
+    EXPECT_EQ(said.error(), u"security-fix-blocked");
+    EXPECT_TRUE(said.output.contains("ssl 2 on c (It would remove tool)"));
+}
+
+TEST_F(CtlUpdates, APatchInstallsWhatItCanBeforeItFailsForABlockedSecurityFix)
+{
+    hosts.write("b/facts", "installed=tool 2\nblocked=ssl 1 2 security\n");
+    // No node goes offline, so no check examines this machine.
+    hosts.write("home/systems/demo/system.yaml",
+                hosts.read("home/systems/demo/system.yaml") + R"yaml(
+  patch-live: {updates: 'cat "$HOST/facts"', run: 'echo "$planned_updates" >"$HOST/got"', takes-node-away: false}
+)yaml");
+    hosts.write("home/systems/demo/demo-live.yaml", R"yaml(
+format: 1
+id: demo-live
+title: Patch
+system: demo
+needs-package: false
+users: {cut-off: false, impact: None.}
+undo: Nothing.
+checks: [all-nodes-ready]
+steps: [{on-nodes: {steps: [{do: run, action: patch-live, title: Patch, expected: 1 s, limit: 1 min}]}}]
+)yaml");
+    call("connect --system demo --accept-system --ssh-config ~/config a b c");
+    EXPECT_EQ(call("patch --yes --procedure demo-live", 1).error(), u"security-fix-blocked");
+    EXPECT_TRUE(hosts.read("a/got").contains("tool 1 2 security"));
+    EXPECT_EQ(call("run show").last().value(u"phase"), u"succeeded"_qs);
+}
+
+TEST_F(CtlUpdates, APlanNamesWhatItPassesOverAndWhatItLifts)
+{
+    hosts.write("home/systems/demo/demo-upgrade.yaml", R"yaml(
+format: 1
+id: demo-upgrade
+title: Upgrade
+system: demo
+needs-package: false
+target: $version
+users: {cut-off: false, impact: None.}
+undo: Nothing.
+parameters: [{id: version, type: text, title: Version, default: latest}]
+checks: [all-nodes-ready]
+steps:
+  - on-nodes:
+      steps: [{do: run, action: download-version, title: Download, expected: 1 s, limit: 1 min}]
+  - each:
+      steps:
+        - {do: gate, title: Check, expected: 1 s, limit: 1 min}
+        - {do: run, action: install, title: Install, expected: 1 s, limit: 1 min}
+        - {do: wait-back, title: Wait, expected: 1 s, limit: 1 min}
+)yaml");
+    hosts.write("home/systems/demo/system.yaml",
+                hosts.read("home/systems/demo/system.yaml") + R"yaml(
+  download-version:
+    updates: echo 'installed=demo 1.0.1'; echo "ready=demo 1.0.1 $version"; echo lifted=demo; echo behind=tool
+    run: 'true'
+    takes-node-away: false
+  install: {run: 'true', restarts: service, check: 'true'}
+components: {demo: {package: echo demo, procedure: demo-upgrade}}
+)yaml");
+    hosts.write("remote/apt-get", "#!/bin/sh\necho index\n");
+    hosts.write("remote/lslocks", "#!/bin/sh\n");
+    hosts.write(
+        "remote/dpkg-query",
+        "#!/bin/sh\ncase $* in *source*) echo demo demo 1.0.1 ;; *) echo deb demo 1.0.1 ;; esac\n");
+    hosts.write("remote/apt-cache", R"sh(#!/bin/sh
+printf '%s\n' demo: '  Candidate: 1.0.2' '     1.0.3 100' '        100 backports' '     1.0.2 500' \
+  '        500 stable' ' *** 1.0.1 100' '        100 status'
+)sh");
+    for (const char* program :
+         {"remote/apt-get", "remote/lslocks", "remote/dpkg-query", "remote/apt-cache"}) {
+        QFile::setPermissions(hosts.path(program), QFile::ReadOwner | QFile::ExeOwner);
+    }
+    call("connect --system demo --accept-system --ssh-config ~/config a b c");
+    const auto notesFor = [this](const QByteArray& version) {
+        call("plan -o ~/" + version + ".yaml --to " + version);
+        const procedure::Plan plan =
+            procedure::planFromYaml(hosts.read("local/" + version + ".yaml"), {}).value();
+        QStringList notes{plan.targetPackage};
+        for (const procedure::PlanWarning& warning : plan.warnings) {
+            notes.append(warning.id + u'=' + toString(warning.severity));
+        }
+        notes.removeOne(u"path-unchecked=info"_qs);
+        return notes.join(u' ');
+    };
+    EXPECT_EQ(notesFor("latest"),
+              u"1.0.2 version-passed-over=info held-packages=info packages-behind=info"_qs);
+    EXPECT_EQ(notesFor("1.0.3"),
+              u"1.0.3 version-by-number=info held-packages=info packages-behind=info"_qs);
+    const QJsonValue component = call("updates").last().value(u"components")[0];
+    EXPECT_EQ(component[u"available"].toArray(), QJsonArray{u"1.0.2"_qs});
+    EXPECT_EQ(component[u"passedOver"][0][u"reason"], u"priority"_qs);
+}
+
 } // namespace
 } // namespace quorate::ctltest

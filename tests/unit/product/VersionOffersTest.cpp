@@ -53,6 +53,41 @@ TEST(VersionOffers, EveryHostMustHaveOrGetTheVersion)
     EXPECT_EQ(chosenFrom(offerOfHosts({"1.0-1 1.0-2", "?"}), "latest"), "updates-unknown");
 }
 
+TEST(VersionOffers, AVersionThatIsPassedOverNeedsItsNumber)
+{
+    const VersionOffer offer = offerOfHosts(
+        {"3.5.15-1 3.5.16-1 3.5.17-1 3.5.20-1 3.5.21~rc1-1 3.6.0-0.rc1 3.7.1-1 3.5.30-1\n"
+         "passed=3.5.20-1 priority\npassed=3.5.21~rc1-1 pre-release\n"
+         "passed=3.6.0-0.rc1 pre-release\npassed=3.7.1-1 priority\npassed=3.5.30-1 pin",
+         "3.5.15-1 3.5.16-1 3.5.17-1 3.5.20-1 3.5.21~rc1-1 3.6.0-0.rc1 3.7.1-1\n"
+         "passed=3.5.17-1 pin"});
+    for (const auto& [wanted, expected] : {std::pair("latest", "3.5.16-1"),
+                                           {"3.5", "3.5.16-1"},
+                                           {"3.5.17", "3.5.17-1"},
+                                           {"3.5.20-1", "3.5.20-1"},
+                                           {"3.5.21", "version-not-available"},
+                                           {"3.5.21~rc1", "3.5.21~rc1-1"},
+                                           {"3.6.0", "version-not-available"},
+                                           {"3.7", "3.7.1-1"},
+                                           {"3.5.30", "version-not-available"}}) {
+        EXPECT_EQ(chosenFrom(offer, wanted), expected) << wanted;
+    }
+    EXPECT_EQ(offer.available, QStringList{QStringLiteral("3.5.16-1")});
+    EXPECT_EQ(offer.sentence().english(), QStringLiteral("db 3.5.16-1 is available"));
+    EXPECT_TRUE(offer.passedOverText().english().contains(
+        u"db 3.5.17-1 is passed over, because a pin on host-2 keeps it out."));
+}
+
+TEST(VersionOffers, LatestNeverOverrulesAPin)
+{
+    for (const char* wanted : {"latest", "1.0"}) {
+        EXPECT_EQ(chosenFrom(offerOfHosts({"1.0.1 1.0.2\npassed=1.0.2 pin", "1.0.1"}), wanted),
+                  "1.0.1");
+        EXPECT_EQ(chosenFrom(offerOfHosts({"1.0.1 1.0.2\npassed=1.0.2 pin", "1.0.2"}), wanted),
+                  "version-not-available");
+    }
+}
+
 TEST(VersionOffers, ARepositoryForOneSeriesIsNamedWhereTheNextIsMissing)
 {
     const VersionOffer offer =

@@ -141,7 +141,7 @@ std::vector<OptionSpec> upgradeOptions()
 {
     return {{"--to", "VERSION",
              Text::tr("a version in the hosts' repositories, or latest for the newest of the "
-                      "installed series")},
+                      "installed series that their pins and priorities allow")},
             {"--component", "NAME",
              Text::tr("the component that --to is for (see: quoratectl updates)")},
             kPackageOption,

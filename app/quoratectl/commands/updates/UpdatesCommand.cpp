@@ -30,6 +30,18 @@ QJsonObject hostUpdatesJson(const HostUpdates& host, TimePoint now)
             {QStringLiteral("problem"), product::doubtAbout(host, now).english()}};
 }
 
+QJsonArray passedOverJson(const product::VersionOffer& offer)
+{
+    QJsonArray list;
+    for (const product::PassedVersion& passed : offer.passedOver) {
+        list.append(
+            QJsonObject{{QStringLiteral("version"), passed.version},
+                        {QStringLiteral("reason"), passed.reason},
+                        {QStringLiteral("nodes"), QJsonArray::fromStringList(passed.nodes)}});
+    }
+    return list;
+}
+
 QJsonArray componentsJson(const UpdateSurvey& survey)
 {
     QJsonArray list;
@@ -43,6 +55,7 @@ QJsonArray componentsJson(const UpdateSurvey& survey)
                                      : QJsonValue()},
             {QStringLiteral("latest"),
              offer.latest().isEmpty() ? QJsonValue() : QJsonValue(offer.latest())},
+            {QStringLiteral("passedOver"), passedOverJson(offer)},
             {QStringLiteral("problem"), offer.problem.english()}});
     }
     return list;
@@ -57,7 +70,7 @@ void printVersionOffers(const UpdateSurvey& survey)
         rows.push_back(
             {offer.component.id, offer.package, offer.installed.join(QStringLiteral(", ")),
              offer.available.isEmpty() ? none : Text(offer.available.join(QStringLiteral(", ")))});
-        notes.append(offer.problem);
+        notes << offer.problem << offer.passedOverText();
         for (const auto& [version, nodes] : offer.lacking) {
             notes.append(Text::tr("The repositories of %1 do not offer %2 %3")
                              .arg(Text::list(nodes), offer.package, version));
