@@ -64,7 +64,7 @@ apt_sizes() (
     dpkg-query --show --showformat 'Old: ${Package} ${Architecture} ${Installed-Size}\n'
     timeout "$index_seconds" apt-cache show $(updates_arguments "$1")
     echo
-  } | awk -v wanted="$(echo "$1" | wc -l)" '
+  } | awk -v wanted="$(updates_arguments "$1" | wc -l)" '
     $1 == "Old:" { old[$2, $3] = $4; next }
     /^[^ ]/ { field[$1] = $2 }
     $0 != "" { next }
@@ -82,7 +82,7 @@ dnf_sizes() (
     rpm -qa --qf 'old %{NAME} %{ARCH} %{SIZE}\n'
     timeout "$index_seconds" dnf -q --cacheonly $(dnf_unlocked) repoquery --available \
       --qf 'new %{name} %{arch} %{downloadsize} %{installsize}\n' $(updates_arguments "$1")
-  } | awk -v wanted="$(echo "$1" | wc -l)" '
+  } | awk -v wanted="$(updates_arguments "$1" | wc -l)" '
     $1 == "old" { old[$2, $3] = $4 }
     $1 == "new" && $3 != "src" && $3 !~ /^i.86$/ && !seen[$2]++ { print $2, $4, $5, old[$2, $3] + 0 }
     $1 == "new" && !counted[$2, $3]++ { found++ }
