@@ -140,7 +140,7 @@ steps: [{on-nodes: {steps: [{do: run, action: patch-live, title: Patch, expected
     call("connect --system demo --accept-system --ssh-config ~/config a b c");
     EXPECT_EQ(call("patch --yes --procedure demo-live", 1).error(), u"security-fix-blocked");
     EXPECT_TRUE(hosts.read("a/got").contains("tool 1 2 security"));
-    EXPECT_EQ(call("run show").last().value(u"phase"), u"succeeded"_qs);
+    EXPECT_EQ(call("run show").last().value(u"run")[u"phase"], u"succeeded"_qs);
 }
 
 TEST_F(CtlUpdates, APlanNamesWhatItPassesOverAndWhatItLifts)
