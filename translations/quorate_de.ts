@@ -28058,6 +28058,26 @@ Weitere Hilfe
         <source>The command&apos;s output has the reason</source>
         <translation>Der Grund steht in der Ausgabe des Befehls</translation>
     </message>
+    <message>
+        <source>The secret &quot;%1&quot; is needed, and was not entered</source>
+        <translation>Das Geheimnis „%1“ wird benötigt und wurde nicht eingegeben</translation>
+    </message>
+    <message>
+        <source>Signing in has been waiting for a prompt or the keychain for over %1</source>
+        <translation>Die Anmeldung wartet seit mehr als %1 auf eine Eingabe oder den Schlüsselbund</translation>
+    </message>
+    <message>
+        <source>Answer the prompt, or unlock the keychain</source>
+        <translation>Beantworten Sie die Abfrage, oder entsperren Sie den Schlüsselbund</translation>
+    </message>
+    <message>
+        <source>The monitor goes on without metrics, and keeps trying.</source>
+        <translation>Der Monitor läuft ohne Metriken weiter und versucht es erneut.</translation>
+    </message>
+    <message>
+        <source>The metrics are being written again.</source>
+        <translation>Die Metriken werden wieder geschrieben.</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
