@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The packages that belong together: a patch holds them back, and an upgrade moves them.
-# shellcheck shell=sh disable=SC2154,SC2016,SC2046,SC2086 # settings are variables; lists are split on purpose
+# shellcheck shell=sh disable=SC2154,SC2015,SC2016,SC2046,SC2086 # settings are variables; lists are split on purpose
 
 # PATTERN… Prints "NAME VERSION" for the installed packages that are built from the same source as these.
 package_siblings() {
