@@ -10,6 +10,7 @@ alerts() { on "$server" "cat $alerts_file" | jq -r '.kind + (.resolves | if . th
 has_alerted() { alerts | grep -E -- "$1"; }
 has_logged() { on "$server" "journalctl -u '$1'" | grep -E -- "$2"; } # unit pattern
 has_metric() { on "$server" "cat $metrics_file" | grep -E -- "^quorate_$1"; }
+has_second_patch_ended() { (($(has_logged quorate-patch '(Finished|Failed to start) quorate-patch' | wc -l) == 2)); }
 has_patched() { on_each "$hosts" "dpkg-query -W -f '\${Version}' fixed | grep -x 2"; }
 
 # Runs the guide's command that contains a text, for the user quorate.
@@ -56,12 +57,13 @@ start_monitor() {
   expect_equal "the monitor's restarts" "$(on "$server" 'systemctl show --value -p NRestarts quorate-monitor@quorate')" 0
 }
 
+# The shorter stabilisation time and the earlier timer only save time.
 weekly_patch() {
   lab repository "$(update_of fixed 1)"
   on_each "$hosts" 'dpkg -i /srv/repository/*.deb'
   add_suite Lab stable-security "$(update_of fixed 2)"
   on "$server" 'cp /usr/share/doc/quorate*/examples/quorate-patch.* /etc/systemd/system
-    sed -i s/NAME/shop/ /etc/systemd/system/quorate-patch.service
+    sed -i "s/NAME/shop --param stabilisation=10s/" /etc/systemd/system/quorate-patch.service
     systemctl enable --now quorate-patch.timer
     systemctl list-timers quorate-patch.timer | grep "^Tue .* 03:00:00"'
 
@@ -69,14 +71,18 @@ weekly_patch() {
   on 2 'mv /etc/apt/sources.list.d/stable-security.list /srv'
   exits 1 on "$server" 'systemctl start quorate-patch.service'
   await "the alert" has_alerted '^refused .*host-2'
+  alerts
   exits 1 has_patched
 
   note "the timer starts the next one"
   on 2 'mv /srv/stable-security.list /etc/apt/sources.list.d'
-  on "$server" 'printf "OnActiveSec=1\nAccuracySec=1\n" | sed -i "/^OnCalendar/r /dev/stdin" /etc/systemd/system/quorate-patch.timer
+  on "$server" 'cd /etc/systemd/system
+    sed -i "s/^OnCalendar=.*/OnActiveSec=1\nAccuracySec=1/" quorate-patch.timer
     systemctl daemon-reload
     systemctl restart quorate-patch.timer'
-  await "the patch" has_logged quorate-patch 'Finished quorate-patch'
+  await "the patch" has_second_patch_ended
+  has_logged quorate-patch .
+  has_logged quorate-patch 'Finished quorate-patch'
   has_patched
   await "the resolution" has_alerted '^resolved:refused'
 }
