@@ -4,7 +4,7 @@
 # shellcheck source=tests/hosts/lib.sh
 source "$(dirname "$0")/lib.sh"
 
-readonly server=4 alerts_file=/home/quorate/alerts metrics_file=/var/lib/prometheus/node-exporter/quorate.prom
+readonly server=4 alerts_file=/srv/quorate/alerts metrics_file=/var/lib/prometheus/node-exporter/quorate.prom
 
 alerts() { on "$server" "cat $alerts_file" | jq -r '.kind + (.resolves | if . then ":" + . else "" end) + " " + .text'; }
 has_alerted() { alerts | grep -E -- "$1"; }
@@ -33,9 +33,9 @@ install_server_package() {
 }
 
 connect_from_server() {
-  on "$server" 'useradd -m quorate'
-  lab put "$server" /home/quorate/.ssh lab/key lab/known_hosts
-  on "$server" 'cd /home/quorate
+  on "$server" 'useradd -m -d /srv/quorate quorate'
+  lab put "$server" /srv/quorate/.ssh lab/key lab/known_hosts
+  on "$server" 'cd /srv/quorate
     mv .ssh/key .ssh/id_ed25519
     echo "User admin" >.ssh/config
     chown -R quorate .ssh
