@@ -11270,8 +11270,8 @@
         <translation>Akzeptieren Sie sie nur, wenn die Administration des Clusters die Fingerabdrücke bestätigt</translation>
     </message>
     <message>
-        <source>Signing in to %1 requires input, but Quorate cannot prompt for it</source>
-        <translation>Die Anmeldung bei %1 erfordert eine Eingabe, die Quorate nicht abfragen kann</translation>
+        <source>Signing in to %1 requires input (&quot;%2&quot;), but Quorate cannot prompt for it</source>
+        <translation>Die Anmeldung bei %1 erfordert eine Eingabe („%2“), die Quorate nicht abfragen kann</translation>
     </message>
     <message>
         <source>This version of Quorate does not support clusters of the type &quot;%1&quot;</source>
@@ -28077,6 +28077,10 @@ Weitere Hilfe
     <message>
         <source>The metrics are being written again.</source>
         <translation>Die Metriken werden wieder geschrieben.</translation>
+    </message>
+    <message>
+        <source>sudo asks for a password, and none was entered</source>
+        <translation>sudo verlangt ein Passwort, und es wurde keines eingegeben</translation>
     </message>
 </context>
 <context>

@@ -15,9 +15,10 @@ using platform::Registration;
 
 Error nobodyToAsk(const Prompt& prompt)
 {
-    return makeError(ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
-                     Text::tr("Signing in to %1 requires input, but Quorate cannot prompt for it")
-                         .arg(prompt.host));
+    return makeError(
+        ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
+        Text::tr("Signing in to %1 requires input (\"%2\"), but Quorate cannot prompt for it")
+            .arg(prompt.host, prompt.text.english().simplified()));
 }
 
 /// Only a file from a newer version can name an unknown platform.

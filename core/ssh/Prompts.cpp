@@ -299,6 +299,8 @@ void Prompts::askOperator(const Asked& asked)
             if (Group& group = m_groups[question.group];
                 question.isShared && group.accepted.empty()) {
                 group.refusal = answer.error();
+                // Other hosts get this error, so it must not name the one that asked first.
+                group.refusal->message = Text::tr("sudo asks for a password, and none was entered");
             }
         } else if (question.prompt.kind == Prompt::Kind::Password) {
             (question.group.isEmpty() ? account.password : account.untried) = *answer;

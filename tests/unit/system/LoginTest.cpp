@@ -84,6 +84,18 @@ TEST_F(SharedPassword, IsNotPassedOnAfterALoginWithoutAVerdict)
     EXPECT_EQ(answerTo(u"b"_qs), "right");
 }
 
+TEST_F(SharedPassword, ThatIsDeclinedForOneHostDoesNotBlameItForTheOthers)
+{
+    const auto first = ask(u"a"_qs);
+    test::waitUntil([this] { return isPromptOpen; });
+    openPrompt.resolve(fail(ErrorKind::Unauthorized, u"prompt-declined"_qs, u"Not for a"_qs));
+    EXPECT_EQ(waitFor(first).error().message.english(), u"Not for a"_qs);
+    conclude(u"a"_qs, ssh::Verdict::Abandoned);
+    const Error error = waitFor(ask(u"b"_qs)).error();
+    EXPECT_EQ(error.code, u"prompt-declined"_qs);
+    EXPECT_TRUE(error.message.english().startsWith(u"sudo asks"));
+}
+
 TEST_F(SharedPassword, KeepsServingTheOthersWhenOneHostRejectsIt)
 {
     typed = {"right"};
