@@ -79,6 +79,13 @@ public:
     {
         m_run = now;
         alerts(now->waitsUntil && !before).announce(before, now);
+        const bool hasJustSucceeded =
+            now->phase == run::RunPhase::Succeeded && (!before || before->phase != now->phase);
+        if (const auto need =
+                hasJustSucceeded ? undoneByResumedPatch(m_session, *now) : std::nullopt) {
+            printError(need->text);
+            alerts().raise(*need);
+        }
     }
 
     /// Reports work that is left undone, or resolves the earlier reports.

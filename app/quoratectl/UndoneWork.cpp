@@ -4,6 +4,7 @@
 #include "core/base/TypedAddress.h"
 #include "core/service/alert/AlertNews.h"
 #include "core/service/plan/SavedPlan.h"
+#include "core/service/plan/UpdateNotices.h"
 
 #include <QFileInfo>
 
@@ -60,6 +61,11 @@ bool namesNoCluster(const Arguments& arguments)
     return !reference.isEmpty() && !reference.contains(u'.') && !reference.contains(u':');
 }
 
+Text undoneTitle(const QString& command)
+{
+    return Text::tr("Work left undone by quoratectl %1").arg(command);
+}
+
 } // namespace
 
 bool isUnattendedWork(const Arguments& arguments)
@@ -72,7 +78,7 @@ bool isUnattendedWork(const Arguments& arguments)
 service::Need undoneWork(const Arguments& arguments, const std::optional<Error>& error)
 {
     return {.clusterName = withoutPassword(arguments.value("--cluster")),
-            .title = Text::tr("Work left undone by quoratectl %1").arg(arguments.command()),
+            .title = undoneTitle(arguments.command()),
             .text = Text::sentences(
                 {error ? describe(*error) : Text::tr("The command's output has the reason")})};
 }
@@ -98,6 +104,24 @@ std::optional<service::Need> undoneWorkOf(Session& session, const std::optional<
         }
     }
     return need;
+}
+
+std::optional<service::Need> undoneByResumedPatch(Session& session, const run::RunView& finished)
+{
+    if (!session.arguments().command().startsWith(u"run ")) {
+        return std::nullopt;
+    }
+    const auto plan = session.services().runs().planOf(finished.id);
+    const auto blocked = plan ? service::blockedFixError(plan->warnings) : std::nullopt;
+    if (!blocked) {
+        return std::nullopt;
+    }
+    const QString command = QStringLiteral("patch");
+    return service::Need{.id = service::undoneWorkId(finished.cluster.id.value, command),
+                         .cluster = finished.cluster.id,
+                         .clusterName = finished.cluster.name,
+                         .title = undoneTitle(command),
+                         .text = Text::sentences({describe(*blocked)})};
 }
 
 QStringList doneWorkOf(Session& session)

@@ -402,6 +402,17 @@ std::vector<Need> Alerts::ownNeeds() const
         needs.push_back(deliveryNeed("alert-dropped", Text::tr("Alerts were dropped"),
                                      Text::tr("They could not be delivered. The log names them.")));
     }
+    // The latest refusal of each command has an ID of its own, so that showing it is no sign that
+    // this process sees its cause.
+    for (const OutboxAlert& alert : m_dispatcher.outbox().alerts) {
+        if (!alert.isOpen() || !isUndoneWork(alert.need)) {
+            continue;
+        }
+        Need shown = alert.need;
+        shown.id += QLatin1String("/shown");
+        std::erase_if(needs, [&shown](const Need& need) { return need.id == shown.id; });
+        needs.push_back(shown);
+    }
     return needs;
 }
 

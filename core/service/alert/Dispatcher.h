@@ -52,6 +52,7 @@ public:
     void leave();
 
     [[nodiscard]] DeliveryState state() const { return m_outbox.current().state(m_clock.now()); }
+    [[nodiscard]] const Outbox& outbox() const { return m_outbox.current(); }
     [[nodiscard]] bool isSending() const { return !m_sending.empty(); }
     /// Whether this process will make another attempt by then.
     [[nodiscard]] bool retriesBy(TimePoint time) const;

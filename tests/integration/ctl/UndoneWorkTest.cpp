@@ -73,6 +73,37 @@ TEST_F(CtlUndoneWork, ARefusalIsAnAlertThatTheNextGoodRunOfThatCommandResolves)
     EXPECT_EQ(call("patch --yes", 0).size(), 0);
 }
 
+TEST_F(CtlUndoneWork, ABlockedSecurityFixIsReportedByTheCommandThatFinishesItsPatch)
+{
+    hosts.write("home/systems/demo/system.yaml",
+                hosts.read("home/systems/demo/system.yaml") + R"yaml(
+  patch-live:
+    updates: printf '%s\n' os=Linux reboot= "indexed=$(date +%s)" "installed=tool 1" "ready=tool 1 2" "blocked=ssl 1 2 security"
+    run: echo "$planned_updates"; test ! -s "$HOST/fails"
+    takes-node-away: false
+)yaml");
+    hosts.write("home/systems/demo/demo-live.yaml", R"yaml(
+format: 1
+id: demo-live
+title: Patch
+system: demo
+needs-package: false
+users: {cut-off: false, impact: None.}
+undo: Nothing.
+checks: [all-nodes-ready]
+steps: [{on-nodes: {steps: [{do: run, action: patch-live, title: Patch, expected: 1 s, limit: 1 min}]}}]
+)yaml");
+    call("connect --system demo --name shop --accept-system --ssh-config ~/config a b", 0);
+    const auto isRefusal = [](const QJsonObject& alert) {
+        return alert[u"kind"] == u"refused"_qs && alert[u"text"].toString().contains(u"ssl");
+    };
+    hosts.write("b/fails", "yes");
+    EXPECT_EQ(std::ranges::count_if(call("patch --yes --procedure demo-live", 1), isRefusal), 0);
+    hosts.write("b/fails", "");
+    EXPECT_EQ(std::ranges::count_if(call("run retry", 0), isRefusal), 1);
+    EXPECT_EQ(std::ranges::count_if(call("patch --yes --procedure demo-live", 1), isRefusal), 1);
+}
+
 TEST_F(CtlUndoneWork, ADryRunOrAMistakeInTheArgumentsIsNone)
 {
     for (const auto& [line, exitCode] :

@@ -431,6 +431,21 @@ TEST_F(AlertsTest, ATrialTellsWhatTheCommandAndTheServerSay)
     EXPECT_EQ(problem(), nullptr) << "who tries sees it at once";
 }
 
+TEST_F(AlertsTest, WorkLeftUndoneNeedsAPersonOnceUntilItIsDone)
+{
+    const QString id = undoneWorkId(clusters.at(0).status()->identity.id.value, text("patch"));
+    for (const char* reason : {"First", "Second"}) {
+        alerts->raise(
+            {.id = id, .cluster = clusters.at(0).status()->identity.id, .text = text(reason)});
+        followUpFor(Seconds(30));
+    }
+    ASSERT_EQ(std::ranges::count_if(attention.needs(), isUndoneWork), 1);
+    EXPECT_EQ(std::ranges::find_if(attention.needs(), isUndoneWork)->text.english(),
+              text("Second"));
+    alerts->resolve(id);
+    EXPECT_EQ(std::ranges::count_if(attention.needs(), isUndoneWork), 0);
+}
+
 TEST_F(AlertsTest, ALaptopThatWakesUpRaisesNoAlarmBeforeItCouldAsk)
 {
     auto& cluster = clusters.at(0);
