@@ -202,9 +202,13 @@ QString chosenNodes(const procedure::NodeChoice& nodes)
 {
     using enum procedure::NodeChoice::Which;
     const std::map<procedure::NodeChoice::Which, QString> names{
-        {All, u"each node"_qs},           {First, u"the first node"_qs},
-        {Others, u"the other nodes"_qs},  {Leader, u"the leader"_qs},
-        {Followers, u"the followers"_qs}, {Named, u"the node given as "_qs + asCode(nodes.named)}};
+        {Chosen, u"each node"_qs},
+        {All, u"each node"_qs},
+        {First, u"the first node"_qs},
+        {Others, u"the other nodes"_qs},
+        {Leader, u"the leader"_qs},
+        {Followers, u"the followers"_qs},
+        {Named, u"the node given as "_qs + asCode(nodes.named)}};
     return names.at(nodes.which) + optionally(" of the kind `%1`", nodes.kinds.join(u"` or `"))
            + optionally(" with the role `%1`", nodes.role)
            + optionally(" reporting `%1`", nodes.fact) + optionally(" except `%1`", nodes.except);

@@ -15,14 +15,15 @@ bool isNeededByPolls(const systems::Definition& definition, const systems::Setti
            || std::ranges::any_of(definition.discover.answers, uses);
 }
 
-/// Nobody typed the secret, so the error says which one is missing, and why the keychain had none.
+/// Nobody typed the secret. If that was needed only because the keychain failed, the error says so.
 Error missingSecretError(const systems::Setting& setting, const Result<ssh::SecretPtr>& found,
                          Error declined)
 {
-    const bool hasKeychainFailed = !found && found.error().kind == ErrorKind::Storage;
-    declined.message = Text::sentences(
-        {Text::tr("The secret \"%1\" is needed, and was not entered").arg(setting.id),
-         hasKeychainFailed ? found.error().message : Text()});
+    if (!found && found.error().kind == ErrorKind::Storage) {
+        declined.message = Text::sentences(
+            {Text::tr("The secret \"%1\" is needed, and was not entered").arg(setting.id),
+             found.error().message});
+    }
     return declined;
 }
 
