@@ -177,12 +177,13 @@ Text VersionOffer::passedOverText(const QString& above) const
 {
     TextList parts;
     QStringList reasons;
-    for (auto one = passedOver.rbegin(); one != passedOver.rend(); ++one) {
-        const bool isAbove = above.isEmpty() || isOlderPackage(format, above, one->version);
-        if (isAbove && reasons.count(one->reason) < kPassedNamedMax) {
-            reasons.append(one->reason);
-            parts.append(Text::tr("%1 %2 is passed over, because %3")
-                             .arg(package, one->version, one->why()));
+    const std::vector<PassedVersion> newestFirst(passedOver.rbegin(), passedOver.rend());
+    for (const PassedVersion& one : newestFirst) {
+        const bool isAbove = above.isEmpty() || isOlderPackage(format, above, one.version);
+        if (isAbove && reasons.count(one.reason) < kPassedNamedMax) {
+            reasons.append(one.reason);
+            parts.append(
+                Text::tr("%1 %2 is passed over, because %3").arg(package, one.version, one.why()));
         }
     }
     if (parts.isEmpty()) {
