@@ -141,7 +141,7 @@ Async<CheckResults> checksBeforeAct(Context& context, ClusterService& cluster, c
                                    hookTitle(hook),
                                    {}});
             }
-            return results;
+            return withBlockingWarnings(results);
         });
 }
 
@@ -191,7 +191,8 @@ void addHostChecks(Context& context, ClusterService& cluster, const QStringList&
         return andThen(inspect(context, cluster, requestForAct(cluster, host->node, act)),
                        [host](const Inspection& found) {
                            host->inventory = found.inventory;
-                           return refusalByChecks(withExcused(found.checks, host->overrides));
+                           return refusalByChecks(
+                               withExcused(withBlockingWarnings(found.checks), host->overrides));
                        });
     };
     if (!std::holds_alternative<act::Reboot>(*step.act)) {

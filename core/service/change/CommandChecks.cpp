@@ -43,13 +43,13 @@ Async<CheckResults> checksBeforeDeparture(ClusterService& cluster, const Departu
         request.only = own.join(u' ');
     }
     request.acts.emplace_back(act::Command{.isJob = false, .takesNodeAway = true});
-    return andThen(cluster.inspectHost(request),
-                   [repaired, overrides = departure.overrides](procedure::Inspection found) {
-                       std::erase_if(found.checks, [&](const procedure::CheckResult& result) {
-                           return repaired.contains(result.id);
-                       });
-                       return Result<CheckResults>(withExcused(found.checks, overrides));
-                   });
+    return andThen(cluster.inspectHost(request), [repaired, overrides = departure.overrides](
+                                                     procedure::Inspection found) {
+        std::erase_if(found.checks, [&](const procedure::CheckResult& result) {
+            return repaired.contains(result.id);
+        });
+        return Result<CheckResults>(withExcused(withBlockingWarnings(found.checks), overrides));
+    });
 }
 
 void guardDeparture(ChangeStep& step, ClusterService& cluster, const Departure& departure)

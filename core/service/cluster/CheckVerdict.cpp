@@ -2,6 +2,7 @@
 #include "core/service/cluster/CheckVerdict.h"
 
 #include "core/run/HostChecks.h"
+#include "core/system/HostChecks.h"
 
 #include <algorithm>
 
@@ -40,6 +41,21 @@ bool isFinding(const CheckResult& result)
 bool isWarning(const CheckResult& result)
 {
     return result.severity == Severity::Warning && isFinding(result);
+}
+
+bool needsAcceptance(const CheckResult& result)
+{
+    return isWarning(result) && result.code == systems::kNeedsAcceptance;
+}
+
+std::vector<CheckResult> withBlockingWarnings(std::vector<CheckResult> results)
+{
+    for (CheckResult& result : results) {
+        if (needsAcceptance(result)) {
+            result.severity = Severity::Error;
+        }
+    }
+    return results;
 }
 
 Text findingText(const CheckResult& result)

@@ -17,6 +17,11 @@ withExcused(std::vector<procedure::CheckResult> results, const QStringList& ids)
 
 /// A finding that only warns.
 [[nodiscard]] bool isWarning(const procedure::CheckResult& result);
+/// A warning that a script too must accept.
+[[nodiscard]] bool needsAcceptance(const procedure::CheckResult& result);
+/// The results for a single action, which has no plan whose warnings could be accepted.
+[[nodiscard]] std::vector<procedure::CheckResult>
+withBlockingWarnings(std::vector<procedure::CheckResult> results);
 
 /// What was found, and on which node.
 [[nodiscard]] Text findingText(const procedure::CheckResult& result);

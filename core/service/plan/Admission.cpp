@@ -20,7 +20,11 @@ void addCheckResults(const std::vector<procedure::CheckResult>& checks, Admissio
         }
         auto known = std::ranges::find(out.consents, result.id, &Consent::id);
         if (known == out.consents.end()) {
-            known = out.consents.insert(known, {Consent::Kind::Check, result.id, {}});
+            const Consent consent =
+                needsAcceptance(result)
+                    ? Consent{Consent::Kind::Warning, result.id, findingText(result)}
+                    : Consent{Consent::Kind::Check, result.id, {}};
+            known = out.consents.insert(known, consent);
         }
         TextList& lines = findings[result.id];
         if (const Text line = procedure::consentText(result);

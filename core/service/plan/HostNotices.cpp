@@ -2,7 +2,9 @@
 #include "core/service/plan/HostNotices.h"
 
 #include "core/procedure/StepEffects.h"
+#include "core/run/HostChecks.h"
 #include "core/service/cluster/CheckVerdict.h"
+#include "core/system/Definition.h"
 
 namespace quorate::service {
 namespace {
@@ -12,7 +14,24 @@ const QStringList kNoticeChecks{
     QStringLiteral("way-back"), QStringLiteral("held-packages"), QStringLiteral("packages-behind"),
     QStringLiteral("automatic-updates"), QStringLiteral("ignored-hooks")};
 
-std::map<NodeId, procedure::InspectionRequest> noticeRequests(const procedure::Plan& plan)
+/// The IDs of the definition's checks whose findings must be accepted.
+QStringList warningChecksOf(ClusterService& cluster)
+{
+    QStringList ids;
+    const auto definition = cluster.platform().definition();
+    if (!definition) {
+        return ids;
+    }
+    for (const systems::HostCheck& check : definition->preflight) {
+        if (check.severity == Severity::Warning) {
+            ids.append(check.id);
+        }
+    }
+    return ids;
+}
+
+std::vector<procedure::InspectionRequest> noticeRequests(const procedure::Plan& plan,
+                                                         const QStringList& warningChecks)
 {
     std::map<NodeId, procedure::InspectionRequest> requests;
     for (const procedure::PlanStep& step : plan.steps) {
@@ -25,15 +44,38 @@ std::map<NodeId, procedure::InspectionRequest> noticeRequests(const procedure::P
             requests[*step.node].acts.emplace_back(*command);
             requests[*step.node].variables = command->variables;
         } else if (effectsOf(step).takesAway && plan.purpose == procedure::Purpose::Maintenance) {
-            // Not the command itself: a reboot would involve the host's other clusters.
             requests[*step.node].acts.emplace_back(act::Command{.takesNodeAway = true});
         }
     }
+    std::vector<procedure::InspectionRequest> all;
     for (auto& [node, request] : requests) {
         request.node = node;
         request.only = kNoticeChecks.join(u' ');
+        all.push_back(request);
     }
-    return requests;
+    if (warningChecks.isEmpty()) {
+        return all;
+    }
+    for (const NodeId& node : run::nodesToInspect(plan)) {
+        all.emplace_back(run::inspectionRequest(plan, node)).only = warningChecks.join(u' ');
+    }
+    return all;
+}
+
+/// A warning is accepted by its ID, so the findings on several hosts share one.
+void addHostFinding(procedure::Plan& plan, const procedure::CheckResult& result)
+{
+    if (result.severity == Severity::Info && isFinding(result)) {
+        plan.warnings.push_back({result.id, Severity::Info, findingText(result)});
+    }
+    if (!needsAcceptance(result)) {
+        return;
+    }
+    auto known = std::ranges::find(plan.warnings, result.id, &procedure::PlanWarning::id);
+    if (known == plan.warnings.end()) {
+        known = plan.warnings.insert(known, {result.id, Severity::Warning, result.cure});
+    }
+    known->text = Text::sentences({findingText(result), known->text});
 }
 
 } // namespace
@@ -42,7 +84,7 @@ Async<procedure::Plan> withHostNotices(Context& context, ClusterService& cluster
                                        const procedure::Plan& plan)
 {
     Async<procedure::Plan> all = ready<procedure::Plan>(plan);
-    for (const auto& [node, request] : noticeRequests(plan)) {
+    for (const auto& request : noticeRequests(plan, warningChecksOf(cluster))) {
         const Resolver<CheckResults> answer;
         deliver(inspect(context, cluster, request), &cluster,
                 [answer](const Result<procedure::Inspection>& found) {
@@ -52,9 +94,7 @@ Async<procedure::Plan> withHostNotices(Context& context, ClusterService& cluster
             return andThen(results, [soFar](const CheckResults& found) -> Result<procedure::Plan> {
                 procedure::Plan noted = soFar;
                 for (const procedure::CheckResult& result : found) {
-                    if (result.severity == Severity::Info && isFinding(result)) {
-                        noted.warnings.push_back({result.id, Severity::Info, findingText(result)});
-                    }
+                    addHostFinding(noted, result);
                 }
                 return noted;
             });

@@ -7,7 +7,8 @@
 namespace quorate::service {
 
 /// The plan, with a notice for each host whose installed version cannot be secured, or that
-/// installs updates by itself. Never fails: the checks report a host that cannot be asked.
+/// installs updates by itself, and with the warnings of the definition's checks. Never fails: the
+/// checks report a host that cannot be asked.
 [[nodiscard]] Async<procedure::Plan> withHostNotices(Context& context, ClusterService& cluster,
                                                      const procedure::Plan& plan);
 

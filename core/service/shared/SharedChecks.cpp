@@ -207,7 +207,7 @@ std::vector<HostDuty> allDutiesAround(const Context& context, ClusterService& cl
 Async<Inspection> withSharedChecks(Context& context, ClusterService& cluster,
                                    const InspectionRequest& request, const Inspection& own)
 {
-    if (std::ranges::none_of(request.acts, affectsHost)
+    if (std::ranges::none_of(request.acts, affectsHost) || !request.only.isEmpty()
         || !cluster.platform().capabilities().sharesHosts) {
         return ready<Inspection>(own);
     }

@@ -42,8 +42,12 @@ HostCheck readHostCheck(const Reading& file, const yaml::Entry& entry)
     if (check.before.isEmpty() && check.after.isEmpty()) {
         check.before = fields({"restart"});
     }
-    if (in.choiceOr(word("severity"), fields({"error", "info"}), {}) == word("info")) {
+    const QString severity =
+        in.choiceOr(word("severity"), fields({"error", "warning", "info"}), {});
+    if (severity == word("info")) {
         check.severity = Severity::Info;
+    } else if (severity == word("warning")) {
+        check.severity = Severity::Warning;
     }
     if (in.has(word("host"))) {
         check.hostKind = readHostKind(file, in);

@@ -280,6 +280,10 @@ preflight:
     title: The port is usable
     run: 'echo check >>"$HOST/events"; ! echo "$discovered" | grep -x port=0'
     cure: Choose another port.
+  unsaved:
+    title: Nothing would be lost
+    run: '! grep -s . "$HOST/unsaved"'
+    severity: warning
 actions:
   restart:
     restarts: service
@@ -324,6 +328,20 @@ TEST_F(CtlRestart, aConfigurationThatIsEditedInMidRunStopsTheRunBeforeItsHost)
     EXPECT_EQ(call("run show").last().value(u"run")[u"attention"][u"code"].toString(),
               u"preflight-failed");
     EXPECT_EQ((hosts.read("a/events") + hosts.read("b/events")).count("restart"), 1);
+}
+
+TEST_F(CtlRestart, aWarningOfAHostCheckIsInThePlanAndMustBeAccepted)
+{
+    hosts.write("a/unsaved", "The queue would be lost.");
+    hosts.write("b/unsaved", "The cache would be lost.");
+    EXPECT_EQ(call(kRestart, 1).error(), u"warnings-not-accepted") << "the plan is older";
+    call("plan --procedure demo-restart --param stabilisation=1s -o ~/plan.yaml");
+    EXPECT_TRUE(hosts.read("plan.yaml").contains("The queue would be lost"));
+    EXPECT_TRUE(hosts.read("plan.yaml").contains("The cache would be lost"));
+    EXPECT_EQ(call(kRestart, 1).error(), u"warnings-not-accepted");
+    EXPECT_EQ((hosts.read("a/events") + hosts.read("b/events")).count("restart"), 0);
+    call("upgrade --plan ~/plan.yaml --yes --accept unsaved");
+    EXPECT_EQ((hosts.read("a/events") + hosts.read("b/events")).count("restart"), 2);
 }
 
 TEST_F(CtlHosts, aRunLimitsWhatCanBeEdited)

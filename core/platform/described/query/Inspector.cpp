@@ -61,6 +61,9 @@ void addHostAnswer(Hosts& hosts, const NodeId& node, const HostCheck& check, con
                                     : ssh::lastLines(said, answer.ok ? 1 : kHostCheckLines))
                                                 : answer.failure,
                        check.cure};
+    if (check.severity == Severity::Warning) {
+        result.code = systems::kNeedsAcceptance;
+    }
     if (answer.ok || exited(systems::kNotVerifiedStatus)) {
         result.outcome = answer.ok ? CheckOutcome::Passed : CheckOutcome::NotVerified;
         result.cure = {};
