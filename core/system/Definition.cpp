@@ -93,12 +93,14 @@ yaml::Node withStandardParts(yaml::Node root, const Library& library)
     return yaml::overlaid(base, root);
 }
 
-Library libraryWith(const QByteArray& functions, yaml::Report& report)
+Library libraryWith(const FunctionFiles& functions, yaml::Report& report)
 {
     Library library = Library::standard();
     const QString definitionFile = report.fileName;
-    report.fileName = QFileInfo(definitionFile).dir().filePath(word("functions.sh"));
-    library.add(functions, report);
+    for (const FunctionFile& file : functions) {
+        report.fileName = QFileInfo(definitionFile).dir().filePath(file.name);
+        library.add(file.text, report);
+    }
     report.fileName = definitionFile;
     return library;
 }
@@ -117,7 +119,8 @@ std::map<QString, JqPlace> jqPlacesIn(const yaml::Node& root)
     return places;
 }
 
-Definition readSections(yaml::Report& report, const yaml::Node& root, const QByteArray& functions)
+Definition readSections(yaml::Report& report, const yaml::Node& root,
+                        const FunctionFiles& functions)
 {
     Definition out;
     Library library;
@@ -198,7 +201,7 @@ QByteArray executedPart(const yaml::Node& node, const QString& path)
 } // namespace
 
 Result<Definition> parseDefinition(const QByteArray& yamlText, const QString& fileName,
-                                   const QByteArray& functions, std::vector<Error>* errors)
+                                   const FunctionFiles& functions, std::vector<Error>* errors)
 {
     const QString code = word("bad-system");
     const auto root = yaml::parse(yamlText, fileName, code);
@@ -214,7 +217,9 @@ Result<Definition> parseDefinition(const QByteArray& yamlText, const QString& fi
         return fail(report.errors.front());
     }
     // The standard parts are Quorate's own code, so a new version needs no new acceptance.
-    const QByteArray own = definition.format > 1 ? functions : QByteArray();
+    QByteArrayList texts;
+    std::ranges::transform(functions, std::back_inserter(texts), &FunctionFile::text);
+    const QByteArray own = definition.format > 1 ? texts.join('\n') : QByteArray();
     definition.sha256 = QCryptographicHash::hash(yamlText + own, QCryptographicHash::Sha256);
     definition.digest =
         QCryptographicHash::hash(executedPart(*root, {}) + own, QCryptographicHash::Sha256);

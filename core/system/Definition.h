@@ -190,12 +190,18 @@ struct Definition : procedure::SystemActions {
 };
 using DefinitionPtr = std::shared_ptr<const Definition>;
 
-/// `functions` is the functions.sh beside the file. Validation error "bad-system" with file, line
-/// and column. With `errors`, which receives all of them, whatever could be read is returned: it
-/// must not be run.
+/// A file of shell functions.
+struct FunctionFile {
+    QString name{}; ///< relative to the definition's folder
+    QByteArray text{};
+};
+using FunctionFiles = std::vector<FunctionFile>;
+
+/// Validation error "bad-system" with file, line and column. With `errors`, which receives all of
+/// them, whatever could be read is returned: it must not be run.
 [[nodiscard]] Result<Definition> parseDefinition(const QByteArray& yamlText,
                                                  const QString& fileName,
-                                                 const QByteArray& functions = {},
+                                                 const FunctionFiles& functions = {},
                                                  std::vector<Error>* errors = nullptr);
 
 /// Every command and request, with the path of its field.

@@ -17,6 +17,7 @@ constexpr QLatin1String kShippedFolder(":/quorate/systems");
 constexpr QLatin1String kTemplateFolder(":/quorate/system-template");
 constexpr QLatin1String kDefinitionFile("system.yaml");
 constexpr QLatin1String kFunctionsFile("functions.sh");
+constexpr QLatin1String kFunctionsFolder("functions.d/");
 constexpr qint64 kYamlBytesMax = procedure::yaml::Limits{}.bytesMax;
 
 QString ownFolder(const QString& home) { return home + QLatin1String("/systems"); }
@@ -25,6 +26,18 @@ QStringList yamlFilesIn(const QString& folder)
 {
     return QDir(folder).entryList({QStringLiteral("*.yaml"), QStringLiteral("*.yml")}, QDir::Files,
                                   QDir::Name);
+}
+
+/// Broken links are listed too, so that reading them fails.
+QStringList functionFilesIn(const QString& folder)
+{
+    const QDir::Filters kinds = QDir::Files | QDir::Dirs | QDir::System;
+    QStringList names = QDir(folder).entryList({kFunctionsFile}, kinds);
+    const QDir further(QDir(folder).filePath(kFunctionsFolder));
+    for (const QString& name : further.entryList({QStringLiteral("*.sh")}, kinds, QDir::Name)) {
+        names.append(kFunctionsFolder + name);
+    }
+    return names;
 }
 
 /// Changes the ids in a copy. Commands that happen to contain the old id stay as they are.
@@ -81,11 +94,17 @@ std::map<QString, QString> definitionFolders(const QString& home)
     return folders;
 }
 
-Result<QByteArray> readFunctions(const QString& folder)
+Result<FunctionFiles> readFunctions(const QString& folder)
 {
-    const QFileInfo file(QDir(folder).filePath(kFunctionsFile));
-    return file.exists() || file.isSymLink() ? readPlainFile(file.filePath(), kYamlBytesMax)
-                                             : QByteArray();
+    FunctionFiles files;
+    for (const QString& name : functionFilesIn(folder)) {
+        const auto text = readPlainFile(QDir(folder).filePath(name), kYamlBytesMax);
+        if (!text) {
+            return fail(text.error());
+        }
+        files.push_back({name, *text});
+    }
+    return files;
 }
 
 namespace {
@@ -109,7 +128,7 @@ Result<DefinitionPtr> parseFolder(const QString& folder, std::vector<Error>* err
 {
     const QString path = QDir(folder).filePath(kDefinitionFile);
     auto definition = readPlainFile(path, kYamlBytesMax).and_then([&](const QByteArray& text) {
-        return readFunctions(folder).and_then([&](const QByteArray& functions) {
+        return readFunctions(folder).and_then([&](const FunctionFiles& functions) {
             return parseDefinition(text, path, functions, errors);
         });
     });
@@ -200,17 +219,16 @@ Result<QString> createDefinition(const QString& home, const QString& id, const Q
                     Text::tr("%1 already exists").arg(folder),
                     Text::tr("Edit the existing definition, or choose another ID"));
     }
-    QDir().mkpath(folder); // if this fails, so does the first file
     const QString source = from.isEmpty() ? QString(kTemplateFolder) : from;
     const QString oldId = from.isEmpty() ? QStringLiteral("ID") : QDir(from).dirName();
-    for (const QString& name :
-         yamlFilesIn(source) + QDir(source).entryList({kFunctionsFile}, QDir::Files)) {
+    for (const QString& name : yamlFilesIn(source) + functionFilesIn(source)) {
         const QString newName = name.startsWith(oldId + u'-') ? id + name.mid(oldId.size()) : name;
-        const auto copied =
-            readPlainFile(source + u'/' + name, kYamlBytesMax)
-                .and_then([&](const QByteArray& text) {
-                    return savePlainFile(folder + u'/' + newName, withId(text, oldId, id));
-                });
+        const QString target = folder + u'/' + newName;
+        QDir().mkpath(QFileInfo(target).path()); // if this fails, so does the file
+        const auto copied = readPlainFile(source + u'/' + name, kYamlBytesMax)
+                                .and_then([&](const QByteArray& text) {
+                                    return savePlainFile(target, withId(text, oldId, id));
+                                });
         if (!copied) {
             return fail(copied.error());
         }

@@ -8,10 +8,10 @@ namespace quorate::systems {
 /// The folder of every definition, by id. One in `home` replaces a shipped one with the same id.
 [[nodiscard]] std::map<QString, QString> definitionFolders(const QString& home);
 
-/// The functions.sh in `folder`; empty if there is none.
-[[nodiscard]] Result<QByteArray> readFunctions(const QString& folder);
+/// The functions.sh in `folder` if there is one, then the shell files in functions.d by name.
+[[nodiscard]] Result<FunctionFiles> readFunctions(const QString& folder);
 
-/// Reads system.yaml and functions.sh in `folder`. `errors` is as for parseDefinition.
+/// Reads system.yaml and the functions in `folder`. `errors` is as for parseDefinition.
 [[nodiscard]] Result<DefinitionPtr> readDefinition(const QString& folder,
                                                    std::vector<Error>* errors = nullptr);
 

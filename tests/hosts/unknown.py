@@ -66,7 +66,7 @@ class Subject:
         settings = [code for pattern, code in arguments.set if fnmatch.fnmatch(name, pattern)]
         self.script = "\n".join([
             "set -u", ". /opt/unknown/variables", 'for q_file in /opt/unknown/standard/*.sh; do . "$q_file"; done',
-            f". /opt/unknown/systems/{name.split('/')[0]}/functions.sh" if "standard/" not in name else "",
+            *(f". {file}" for file in Path("/opt/unknown/systems", name.split("/")[0]).rglob("*.sh")),
             f"occasions='any restart {' '.join(occasions)}' actions='{' '.join(occasions)}'", *settings, script])
 
     def run(self, fault=None, launcher=(), basic=":"):

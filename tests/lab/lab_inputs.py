@@ -82,7 +82,7 @@ class Subject:
     def loaded(self) -> set[str]:
         if not self.script:
             return set()
-        own = [code_of(str(path)) for system in self.systems for path in Path("resources/systems", system).iterdir()]
+        own = [code_of(str(path)) for system in self.systems for path in Path("resources/systems", system).rglob("*") if path.is_file()]
         words = words_sent_by_quorate().union(*map(words_in, [self.script, *own]))
         functions = {name: code for parts in standard_library().values() for name, code in parts.items()}
         used = reached(words, functions)

@@ -9,7 +9,8 @@
 use_definition() {
   mkdir library
   cp "$library"/*.sh library
-  cat "$library/../systems/$1/functions.sh" - >library/zz.sh
+  find "$library/../systems/$1" -name '*.sh' -exec cat {} + >library/zz.sh
+  cat >>library/zz.sh
   library=$work/library
 }
 

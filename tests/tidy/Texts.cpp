@@ -28,7 +28,7 @@ constexpr NoText kNoTexts[] = {
     {"^core/system/(StandardProcedures|check/)", // lists of fields and variables
      "^(like |ok status |found settings |service seconds$|package package_dir|first_node |address "
      "user )"},
-    {"^core/system/(Jq|check/Scripts)", "^1:1: |^%1/functions.sh:"}, // places in files
+    {"^core/system/(Jq|check/Scripts)", "^1:1: |^%1:%2:1: "}, // places in files
     {"^core/(system/Library|platform/described/|run/View)",
      R"(^set -[eu]$|\bq_main\b|^\[ -z |^# ssh )"}, // shell
     {"^core/platform/",

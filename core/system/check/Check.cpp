@@ -79,8 +79,10 @@ private:
     void readFiles()
     {
         if (definition().format > 1) {
-            m_subject.functions =
-                functionsText(readFunctions(definition().folder).value_or(QByteArray()));
+            const QString& own = definition().folder;
+            for (const FunctionFile& file : readFunctions(own).value_or(FunctionFiles())) {
+                m_subject.functions[own + u'/' + file.name] = functionsText(file.text);
+            }
         }
         for (const QFileInfo& file : yamlFiles(definition().folder)) {
             (file.fileName() == word("system.yaml") ? m_subject.file

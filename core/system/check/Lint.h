@@ -4,6 +4,7 @@
 #include "core/procedure/Words.h"
 #include "core/system/check/Check.h"
 
+#include <QMap>
 #include <QRegularExpression>
 
 namespace quorate::systems::check {
@@ -27,7 +28,7 @@ struct SourceFile {
 struct Subject {
     DefinitionPtr definition{};
     SourceFile file{};
-    QString functions{};
+    QMap<QString, QString> functions{}; ///< the text of each file, by its path
     std::vector<SourceFile> procedureFiles{};
     std::vector<procedure::Procedure> procedures{};
     QString recordedResults{}; ///< the poll's results for the recordings, as JSON

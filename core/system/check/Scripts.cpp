@@ -10,11 +10,13 @@
 namespace quorate::systems::check {
 namespace {
 
-Text inFunctionsFile(const Subject& subject, qsizetype at, const Text& message)
+Text inFunctionsFile(const Subject& subject, const QString& path, qsizetype at, const Text& message)
 {
-    return Text::layout("%1/functions.sh:%2:1: %3")
-        .arg(subject.definition->folder, subject.functions.left(at).count(u'\n') + 1, message);
+    return Text::layout("%1:%2:1: %3")
+        .arg(path, subject.functions[path].left(at).count(u'\n') + 1, message);
 }
+
+QString allFunctionsOf(const Subject& subject) { return subject.functions.values().join(u'\n'); }
 
 struct Script {
     const Subject& subject;
@@ -25,10 +27,14 @@ struct Script {
     /// calls.
     void flag(const QString& excerpt, const Text& message) const
     {
-        const qsizetype at = subject.functions.indexOf(excerpt);
-        out.mistakes.append(at < 0 || subject.file.text(field).contains(excerpt)
-                                ? subject.file.at(field, message, excerpt)
-                                : inFunctionsFile(subject, at, message));
+        for (const auto& [path, text] : subject.functions.asKeyValueRange()) {
+            const qsizetype at = text.indexOf(excerpt);
+            if (at >= 0 && !subject.file.text(field).contains(excerpt)) {
+                out.mistakes.append(inFunctionsFile(subject, path, at, message));
+                return;
+            }
+        }
+        out.mistakes.append(subject.file.at(field, message, excerpt));
     }
 };
 
@@ -150,7 +156,7 @@ void lintCalls(const Script& script, const ShellText& text)
 {
     const QStringList known =
         Library::standard().names()
-        + captures(script.subject.functions + u'\n' + text.commands, R"(\b(\w+) *\(\))");
+        + captures(allFunctionsOf(script.subject) + u'\n' + text.commands, R"(\b(\w+) *\(\))");
     for (const QString& name : captures(
              text.commands,
              R"((?:^|[;&|(!]|\{ |\b(?:if|then|else|do) )(?<!\(\() *([a-z]+_\w+)(?![^\s;)]))")) {
@@ -246,13 +252,14 @@ void lintScripts(const Subject& subject, Outcome& out)
                            {word("package.check"), {definition.package.check}},
                            {word("package.verify"), {definition.package.verify}},
                            {word("logs"), {definition.logs}}});
-    const QString inFunctions = syntaxError(subject.functions);
-    if (!inFunctions.isEmpty()) {
-        out.errors.append(Text::layout("%1/functions.sh: %2").arg(definition.folder, inFunctions));
-    }
-    const QStringList ownFunctions = functionsDefinedIn(subject.functions);
-    for (const Note& note : libraryNotes(subject.functions, ownFunctions)) {
-        out.notes.append(inFunctionsFile(subject, note.at, note.message));
+    const QStringList ownFunctions = functionsDefinedIn(allFunctionsOf(subject));
+    for (const auto& [path, text] : subject.functions.asKeyValueRange()) {
+        if (const QString error = syntaxError(text); !error.isEmpty()) {
+            out.errors.append(Text::layout("%1: %2").arg(path, error));
+        }
+        for (const Note& note : libraryNotes(text, ownFunctions)) {
+            out.notes.append(inFunctionsFile(subject, path, note.at, note.message));
+        }
     }
     for (const auto& [path, instruction] : all) {
         const QString run = path + word(".run");

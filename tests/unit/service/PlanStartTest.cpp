@@ -485,8 +485,9 @@ protected:
     {
         const QString shipped = systems::definitionFolders({}).at(text("etcd"));
         QDir(context->home).mkpath(text("systems/etcd"));
-        folder.write(text("systems/etcd/functions.sh"),
-                     systems::readFunctions(shipped).value().replace("() (\n", opening));
+        folder.write(
+            text("systems/etcd/functions.sh"),
+            systems::readFunctions(shipped).value().front().text.replace("() (\n", opening));
         folder.write(text("systems/etcd/system.yaml"),
                      readPlainFile(shipped + text("/system.yaml"), ClusterFile::kBytesMax)
                          .value()

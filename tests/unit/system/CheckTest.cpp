@@ -88,6 +88,19 @@ TEST_F(SystemCheck, TheTemplateHasNoMistakes)
     EXPECT_EQ(english(outcome.notes), QStringList());
 }
 
+TEST_F(SystemCheck, FurtherShellFilesAreCheckedAndCopied)
+{
+    folder.write(u"functions.sh"_qs, "first() { purge; }\n");
+    folder.write(u"functions.d/spool.sh"_qs, "purge() {\n  rm -r \"$spool\"/*\n}\n");
+    EXPECT_THAT(reportWith({{"SCRIPT", "first"}}),
+                testing::HasSubstr("functions.d/spool.sh:2:1: $spool"));
+    const QString copy = createDefinition(folder.path(), u"copy"_qs, folder.path()).value();
+    EXPECT_EQ(readFunctions(copy).value().back().name, u"functions.d/spool.sh");
+    const QByteArray digest = readDefinition(folder.path()).value()->digest;
+    folder.write(u"functions.d/spool.sh"_qs, "purge() { :; }\n");
+    EXPECT_NE(readDefinition(folder.path()).value()->digest, digest);
+}
+
 TEST_F(SystemCheck, NamesOfTheLibraryAreOnlyNoted)
 {
     folder.write(u"functions.sh"_qs,

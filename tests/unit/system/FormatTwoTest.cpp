@@ -30,7 +30,7 @@ TEST_F(FormatTwo, AScriptCarriesOnlyTheFunctionsThatItCalls)
     const QByteArray yaml = with("actions: {go: {run: outer}}");
     const QByteArray functions =
         "# x\nouter() {\n  # not spare\n  inner\n}\ninner() { echo 1; }\nspare() (\n  :\n)\n";
-    const auto first = systems::parseDefinition(yaml, {}, functions);
+    const auto first = systems::parseDefinition(yaml, {}, {{.text = functions}});
     ASSERT_TRUE(first.has_value());
     const auto [script, used] = systems::unlinked(first->actions.at(u"go"_qs).run.text);
     EXPECT_EQ(script, u"outer"_qs);
@@ -38,9 +38,12 @@ TEST_F(FormatTwo, AScriptCarriesOnlyTheFunctionsThatItCalls)
               QStringList({u"outer() {\n  # not spare\n  inner\n}"_qs, u"inner() { echo 1; }"_qs}));
     EXPECT_TRUE(systems::commandsText(*first).contains(u"inner() { echo 1; }"));
     EXPECT_NE(
-        systems::parseDefinition(yaml, {}, QByteArray(functions).replace('1', '2')).value().digest,
+        systems::parseDefinition(yaml, {}, {{.text = QByteArray(functions).replace('1', '2')}})
+            .value()
+            .digest,
         first->digest);
-    const auto stray = systems::parseDefinition(yaml, {}, functions + "echo stray\n");
+    const auto stray =
+        systems::parseDefinition(yaml, {}, {{u"functions.sh"_qs, functions + "echo stray\n"}});
     ASSERT_FALSE(stray.has_value());
     EXPECT_TRUE(stray.error().message.english().contains(u"functions.sh:10:1"));
 }

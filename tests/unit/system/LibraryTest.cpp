@@ -24,7 +24,8 @@ actions:
 
 Definition queueWith(const QByteArray& functions, const QByteArray& script)
 {
-    return parseDefinition(QByteArray(kLibraryQueue).replace("SCRIPT", script), {}, functions)
+    return parseDefinition(QByteArray(kLibraryQueue).replace("SCRIPT", script), {},
+                           {{.text = functions}})
         .value();
 }
 
