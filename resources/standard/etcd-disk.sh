@@ -142,21 +142,16 @@ etcd_check_data() (
 
 etcd_check_certificates() (
   etcd_read_disk
+  [ -z "$unsure" ] || unit_start=''
   set --
   for side in '' client- peer- peer-client-; do
     case $side in peer*) listener=peer ;; *) listener=client ;; esac
     etcd_lookup "listen-$listener-urls"
     case $value in *https:*) ;; *) continue ;; esac
     cert=$(etcd_file "${side}cert-file") key=$(etcd_file "${side}key-file") ca=$(etcd_file "${side}trusted-ca-file")
-    for file in ${cert:+"$cert"} ${key:+"$key"} ${ca:+"$ca"}; do
-      [ -e "$file" ] || die "$file does not exist."
-      [ -n "$unsure" ] || as_unit test -r "$file" || die "The service $unit cannot read $file."
-    done
-    [ -z "$ca" ] || grep -q 'BEGIN .*CERTIFICATE' "$ca" || die "$ca contains no certificate."
+    need_certificate "$ca"
     [ -n "$cert" ] || continue
-    ! have openssl ||
-      [ "$(openssl x509 -noout -pubkey -in "$cert" 2>&1)" = "$(openssl pkey -passin pass: -pubout -in "$key" 2>&1)" ] ||
-      die "The key $key does not match the certificate $cert."
+    need_key_pair "$cert" "$key"
     set -- "$@" "$cert"
     # A bundle may keep a CA that has been replaced.
     [ -z "$ca" ] || [ "$(grep -c 'BEGIN CERTIFICATE' "$ca")" != 1 ] || set -- "$@" "$ca"
@@ -207,7 +202,7 @@ etcd_trial_start() (
       printf '%s\n' "$options" | grep -q '^log-output' || fail_unknown "$program printed nothing in a trial start."
       not_verified "etcd logs elsewhere, so the result of a trial start is not known."
       ;;
-    *'read-only file system'* | *'terminated by signal'* | *"can't find journal"*)
+    *'read-only file system'* | *'terminated by signal 9'* | *"can't find journal"*)
       not_verified "A trial start ended early: $complaint"
       ;;
     *'trial begins'*) die "etcd would not start: $complaint" ;;
@@ -237,7 +232,7 @@ etcd_check_start() (
 etcd_can_restart() (
   doubt=''
   for check in 'etcd_for_each_start etcd_check_flags' 'etcd_for_each_start etcd_check_data' etcd_check_certificates \
-    etcd_check_peers 'etcd_for_each_start etcd_check_start'; do
+    etcd_check_peers 'etcd_for_each_start etcd_check_start' service_startable; do
     code=0 said=$(package='' target_version='' $check 2>&1) || code=$?
     case $code in 0 | 214) ;; 213) doubt=$said ;; 216) fail_unknown "$said" ;; *) die "$said" ;; esac
   done

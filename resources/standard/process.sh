@@ -55,10 +55,15 @@ process_arguments() { process_command "$1" 1; }
 
 # PID OPTION… Prints the last value of an option that has any of these spellings.
 process_option() {
-  process_arguments "$1" | awk -v names=" $(
+  process_arguments "$1" | {
     shift
-    echo "$*"
-  ) " '
+    option_value "$@"
+  }
+}
+
+# OPTION… The same for the arguments on standard input, one a line.
+option_value() {
+  awk -v names=" $* " '
     wanted { value = $0; wanted = 0; next }
     { name = $0; sub(/=.*/, "", name) }
     index(names, " " name " ") { wanted = name == $0; value = substr($0, length(name) + 2) }

@@ -178,7 +178,8 @@ service_startable() (
       case $path in /run/*) continue ;; "${program-}") ! is_occasion install || continue ;; esac
       test "$kind" "$path" || [ "$(id -u)" != 0 ] ||
         die "$name needs $path, which $([ -e "$path" ] && echo cannot be run || echo does not exist)."
-    done
+    done || exit
+  unit_check_files "$name"
 )
 
 # Succeeds while it runs or starts, but not between two failed starts.

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # How the service $unit would start, according to its files.
 # With $unit_loaded set, according to what systemd last read of them.
-# shellcheck shell=sh disable=SC2154 # settings are variables
+# shellcheck shell=sh disable=SC2154,SC2119,SC2120 # settings are variables
 
 # Sets $unit_id, $unit_names, $unit_file, $unit_load and $unit_changed with one request.
 # shellcheck disable=SC2034
@@ -44,7 +44,7 @@ unit_files() (
   [ $# = 0 ] || printf '%s\n' "$@" | LC_ALL=C sort -sut / -k 1,1 | sed 's|^[^/]*||'
 )
 
-# Prints the KEY=VALUE lines of the section Service.
+# [SECTIONS]. Prints the KEY=VALUE lines of the section Service, or of these, which are separated by |.
 # Specifiers other than those for the unit's and the host's name remain.
 unit_lines() (
   if [ -n "${unit_loaded:-}" ]; then
@@ -58,7 +58,7 @@ unit_lines() (
   fi
   [ -n "${unit_id:-}" ] || unit_identify
   # shellcheck disable=SC2016
-  unit_files | xargs -rd '\n' awk -v id="$unit_id" -v host="$(uname -n)" '
+  unit_files | xargs -rd '\n' awk -v id="$unit_id" -v host="$(uname -n)" -v wanted="^.(${1:-Service}).\$" '
     BEGIN {
       is["n"] = id; sub(/\.service$/, "", id); is["N"] = id; split(id, part, "@"); is["p"] = part[1]; is["i"] = part[2]
       is["H"] = host; sub(/\..*/, "", host); is["l"] = host
@@ -69,7 +69,7 @@ unit_lines() (
     sub(/\\$/, " ") { held = held $0; next }
     { $0 = held $0; held = "" }
     /^\[/ { section = $0 }
-    section == "[Service]" && sub(/[ \t]*=[ \t]*/, "=") {
+    section ~ wanted && sub(/[ \t]*=[ \t]*/, "=") {
       for (out = ""; (at = index($0, "%")); $0 = substr($0, at + 2)) {
         c = substr($0, at + 1, 1)
         out = out substr($0, 1, at - 1) (c in is ? is[c] : "%" c)

@@ -29,7 +29,7 @@ case_debian() {
 
 case_checks() {
   start_host
-  try reboot_reason boot_services boot_mounts startable space_and_noexec trial half_configured apt_pending apt_updates update_space
+  try reboot_reason boot_services boot_mounts startable startable_programs space_and_noexec trial half_configured apt_pending apt_updates update_space
   on 1 'sh /opt/tests/apt-policy.sh /opt/library'
 }
 

@@ -491,6 +491,30 @@ test_startable() {
   systemctl stop fragile 2>/dev/null
 }
 
+test_startable_programs() {
+  printf '#!/bin/sh\ntrue\n' | tee prepare >announce
+  cp /bin/sleep daemon
+  chmod 700 prepare
+  chmod 755 announce
+  start_unit guarded User=etcd "ExecStartPre=+$work/prepare" ExecStartPre=-/absent "ExecStart=$work/daemon 600" \
+    "ExecStartPost=$work/announce" '[Unit]' "ConditionFileNotEmpty=$work/prepare" 'ConditionPathExists=!/absent'
+  succeeds service_startable
+  chmod 700 announce
+  refuses 'cannot run .*announce' service_startable
+  occasions='install roll-back'
+  succeeds service_startable
+  chmod 755 announce
+  rm daemon
+  head -c 20000 /bin/sleep | install /dev/stdin daemon
+  occasions=install program=$work/daemon
+  succeeds service_startable
+  occasions=restart
+  refuses 'daemon.* is damaged' service_startable
+  : >prepare
+  refuses 'starts only with .*prepare' service_startable
+  systemctl stop guarded
+}
+
 test_space_and_noexec() {
   QUORATE_DIR=/var/lib/quorate
   mkdir data && mount -t tmpfs -o size=10m,noexec tmpfs data

@@ -256,7 +256,7 @@ test_saved_properties() {
 # As sh, bash 4 keeps a variable that is assigned in front of a function. So such a call must have a subshell to itself.
 test_assignments_before_functions() {
   cd "$library/.."
-  set -- node/*.sh standard/* systems/*/*
+  set -- node/*.sh standard/* systems/*/*.sh systems/*/*.yaml systems/*/*/*.sh
   functions=$(sed -n 's/^ *\([a-z_0-9]*\)() .*/\1/p' "$@" | paste -sd '|')
   text='(?:\$\([^()]*\)|"[^"]*"|'"'[^']*'"'|[^\s;&|()"'"'])"
   call="(?:\\w+=$text* +)+(?:$functions|eval|\"\\\$@\"|\\\$check)(?![\\w=-])"

@@ -118,6 +118,41 @@ test_replaceable_program() {
   refuses 'not found' run_trusted "$work/absent"
 }
 
+test_programs_of_a_start() {
+  printf '#!/bin/bash\nshopt -s extglob\ncase a in @(a|b)) ;; esac\n' >patterns
+  printf '#!/bin/sh\n"exec" python3 "$0"\nprint(1)\n' >polyglot
+  printf '#!/bin/sh\nexit\n)\0' >archive
+  printf '#!/bin/sh\nif true\n' >unfinished
+  printf '#!/absent/python3\n' >orphan
+  LC_ALL=C sed 's/libc\.so\.6/libq.so.6/' /bin/sh >unlinked
+  head -c 20000 /bin/sh >truncated
+  : >empty
+  chmod +x ./*
+  succeeds need_program /bin/sh /sbin/ldconfig '' ./patterns ./polyglot ./archive
+  refuses 'unfinished is damaged' need_program ./unfinished
+  refuses 'needs /absent/python3' need_program ./orphan
+  refuses 'libq.so.6 was not found' need_program ./unlinked
+  refuses 'is damaged' need_program ./truncated
+  refuses 'neither a program nor a script' need_program ./empty
+  refuses 'is damaged' need_library ./patterns
+}
+
+test_keys_of_a_start() {
+  for name in one other; do
+    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=a -out $name.crt -keyout $name.key 2>/dev/null
+  done
+  openssl pkey -in one.key -aes128 -passout pass:secret -out locked.key
+  cat one.key one.crt other.crt >all.pem
+  cat one.crt locked.key >locked.pem
+  sed 2d other.crt | cat one.crt - >bundle.crt
+  sed 2d one.key >short.key
+  succeeds need_key_pair all.pem
+  succeeds need_key_pair locked.pem
+  refuses 'does not match' need_key_pair one.crt other.key
+  refuses 'cannot read the key' need_key_pair one.crt short.key
+  refuses 'cannot read a certificate' need_certificate one.crt bundle.crt
+}
+
 test_wrong_kind() {
   program=/opt/db package_kinds='deb tarball' installed_by=tarball package_name=db-1.2.tar.gz
   succeeds package_accept

@@ -22,6 +22,7 @@ class Fault(NamedTuple):
     path: str
     mode: str
     kind: str
+    is_for_root: bool
 
     def __str__(self):
         return f"{self.path} {self.mode}"
@@ -74,11 +75,12 @@ def faults_of(host, opened, data, own_packages):
         modes = ["removed", "garbled"]
         if users - {0} or kind == "program":  # Root reads any file, but does not run any.
             modes.append("unreadable")
+        of_file = [Fault(path, mode, kind, users == {0}) for mode in modes]
         is_own = package is None or re.fullmatch(own_packages, package)
         if kind == "module" or (kind not in VITAL_KINDS and not is_own):
-            samples.setdefault(os.path.dirname(path) if is_own else package, []).extend(Fault(path, mode, kind) for mode in modes)
+            samples.setdefault(os.path.dirname(path) if is_own else package, []).extend(of_file)
         else:
-            faults += [Fault(path, mode, kind) for mode in modes]
+            faults += of_file
     seed = os.environ.get("QUORATE_SAMPLE_SEED", "1")
     return faults + [group[zlib.crc32(f"{seed}{name}".encode()) % len(group)] for name, group in samples.items()]
 
@@ -98,9 +100,10 @@ def garbled(content):
 def applied(host, fault):
     """The file is replaced and never written to, so the running service keeps what it has opened."""
     content = host.run('cat "$1"', fault.path).stdout
+    permissions = "700" if fault.kind == "program" and not fault.is_for_root else "600"
     script = {"removed": 'rm "$1"',
               "garbled": 'cat >"$2.new"; chown --reference "$1" "$2.new"; chmod --reference "$1" "$2.new"; mv "$2.new" "$1"',
-              "unreadable": 'cat >"$2.new"; chmod 600 "$2.new"; touch -r "$1" "$2.new"; mv "$2.new" "$1"'}[fault.mode]
+              "unreadable": f'cat >"$2.new"; chmod {permissions} "$2.new"; touch -r "$1" "$2.new"; mv "$2.new" "$1"'}[fault.mode]
     host.run('ln -P "$1" "$2"; ' + script, fault.path, ORIGINAL, data=garbled(content) if fault.mode == "garbled" else content)
     try:
         yield

@@ -7,6 +7,7 @@ import json
 import os
 import re
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
@@ -19,6 +20,7 @@ from host import Host
 HERE = Path(__file__).parent
 CLUSTER_CHECKS = set(re.findall(r"(?m)^([a-z-]+):$", (HERE / "../../resources/standard/checks.yaml").read_text()))
 RECOVERY_SECONDS = 240
+CLAIM_LENGTH = 60  # Two messages make the same claim if they begin alike, apart from paths and numbers.
 # The scripts get the units as their arguments. A start that hangs may ignore the request to stop.
 RESTART = """
 for unit; do [ "$(systemctl is-active "$unit")" != activating ] || systemctl kill -s KILL "$unit" || true; done
@@ -109,7 +111,7 @@ def judge(node, fault, confirmed):
         blocks = node.blocks(node.options.quoratectl)
         if baseline:
             before = "blocked" if blocks and node.blocks(baseline) else "passed"
-        claims = {(check, fault.path if fault.kind == "configuration" else fault.kind) for check in blocks}
+        claims = {(check, re.sub(r"\S*/\S*|\d+", "", text)[:CLAIM_LENGTH]) for check, text in blocks.items()}
         if blocks and claims <= confirmed and before != "passed" and not os.environ.get("QUORATE_RESTART_ALWAYS"):
             verdict = "blocked"
         else:
@@ -119,8 +121,8 @@ def judge(node, fault, confirmed):
     node.reload_units(fault)
     if verdict == "caught":
         confirmed |= claims
-    # A service that came back may run with other settings, and a fault that the cluster noticed has changed it too.
-    if verdict in ("caught", "missed") or (verdict != "blocked" and fault.kind in VITAL_KINDS) or CLUSTER_CHECKS & set(blocks):
+    # After a needless block, the service may run with other settings. A fault that the cluster noticed has changed it too.
+    if verdict in ("caught", "missed", "needless") or CLUSTER_CHECKS & set(blocks):
         node.recover()
     return verdict, blocks, before
 
@@ -131,7 +133,7 @@ def record(name, fault, verdict, blocks, before):
     rows = {tuple(line.split("\t")[:2]): line.split("\t") for line in lines}
     if before == "-" and fault[:2] in rows:
         before = rows[fault[:2]][-1]
-    rows[fault[:2]] = [*fault, verdict, ",".join(sorted(blocks)) or "-", before]
+    rows[fault[:2]] = [*fault[:3], verdict, ",".join(sorted(blocks)) or "-", before]
     table = [["file", "fault", "kind", "verdict", "checks", "baseline"], *sorted(rows.values())]
     file.write_text("".join("\t".join(row) + "\n" for row in table))
 
@@ -156,6 +158,7 @@ def parse_options():
 
 
 def main():
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # This puts the damaged file back.
     options = parse_options()
     node = Node(options)
     faults = faults_of(node.host, node.opened_files(), options.data, options.packages)

@@ -44,8 +44,6 @@ is_stalled() {
 # recovers the position. A command that is not understood could hide any option.
 start_command() (
   unclear="The command of the service $unit is not understood, so the server's options are not known."
-  # shellcheck disable=SC2034 # the library reads it
-  unit_text=$(unit_lines)
   variables=$(unit_environment && observe systemctl show-environment | sed "s/=\$'\(.*\)'\$/=\1/") || exit
   words=$(unit_command "$variables")
   if printf '%s\n' "$words" | sed -n '1s|.*/||; 1,2p' | paste -sd ' ' | grep -qxE '(ba|da)?sh -c'; then
@@ -67,11 +65,16 @@ start_command() (
 # shellcheck disable=SC2086 # one option a word
 read_options() {
   [ "$kind" != arbiter ] || not_applicable
+  # shellcheck disable=SC2034 # the library reads it
+  unit_text=$(unit_lines)
+  unit_read_user
   arguments=$(start_command) || exit
   server=$(printf '%s\n' "$arguments" | head -n 1)
   arguments=$(printf '%s\n' "$arguments" | sed 1d)
   defaults=$(printf '%s\n' "$arguments" | grep '^--defaults-') || true
-  options=$(observe my_print_defaults $defaults --mysqld) || exit
+  # The server silently skips an included file that its user cannot read.
+  options=$(as_service my_print_defaults $defaults --mysqld) && [ -n "$options" ] ||
+    fail_unknown "my_print_defaults lists no options for the server's user. Check that program and the option files."
   options=$(printf '%s\n' "$options" "$arguments" | awk -F = 'sub(/^--(loose[-_])?/, "") {
     name = $1; gsub(/_/, "-", name); print name (NF > 1 ? substr($0, length(name) + 1) : "=on") }')
 }
@@ -117,77 +120,6 @@ probe_reads() {
   [ "$kind" != arbiter ] || not_verified "An arbiter cannot be asked."
   said=$(sql_seconds=0.9 sql 'set wsrep_sync_wait = 1; select count(*) from mysql.wsrep_cluster' 2>&1) && return
   case $said in *denied* | *'No such file'*) not_verified "$said" ;; *) die "$said" ;; esac
-}
-
-check_flags() {
-  read_options
-  for flag in wsrep-new-cluster wsrep-recover innodb-force-recovery; do
-    ! is_on "$flag" || die "The option $flag is left over from a recovery, and would apply at the next start."
-  done
-  ! provider_options | grep -qi '^pc.bootstrap=[1ty]' || die "pc.bootstrap is left in wsrep_provider_options."
-  is_on wsrep-on || die "wsrep_on is off in the configuration, so the server would start outside the cluster."
-  disk_option wsrep-cluster-address | grep -q '://[^?]' ||
-    die "wsrep_cluster_address lists no members, so the server would form a cluster of its own."
-}
-
-# With --help, the server checks its options and exits.
-# It gets an empty data folder, so the installed plugins have to be named.
-validate_options() (
-  set -f
-  # Outside a primary component, only a session that does not replicate may read a table.
-  plugins=$(ask_server 'set session wsrep_on = 0; select group_concat(distinct dl separator ";") from mysql.plugin' |
-    grep -vx NULL) || true
-  messages=$([ -z "${trial:-}" ] || find "$trial/tree" -path '*/english/errmsg.sys' | sed 's|/english/.*||; q')
-  # shellcheck disable=SC2086 # one option a word
-  said=$(
-    exec 3>&1
-    {
-      isolated "$program" $arguments --datadir=/dev/shm --skip-log-error ${plugins:+"--plugin-load-add=$plugins"} \
-        ${messages:+"--lc-messages-dir=$messages"} --help --verbose || echo "status $?" >&2
-    } 2>&3 | sed -n 's/^datadir .*/options listed/p'
-  )
-  if error=$(printf '%s\n' "$said" | grep -vF '[Warning]' |
-    grep -m 1 'unknown \(variable\|option\)\|while setting\|in config file\|defaults handling\|requires an arg'); then
-    case $said in
-      *"Can't open shared library"*) not_verified "A plugin could not be loaded for the test: ${error#*] }" ;;
-    esac
-    die "MariaDB would not start: ${error#*] }"
-  fi
-  last=$(printf '%s\n' "$said" | grep -v 'Warning\|Aborting\|^status \|^options listed' | tail -n 1)
-  case $said in
-    *'status 213'*) not_verified "$last" ;;
-    *'status '[0-9]*) fail_unknown "$program failed to test its options. $last" ;;
-    *'options listed'*) ;;
-    *) fail_unknown "$program did not list its options." ;;
-  esac
-)
-
-check_configuration() {
-  read_options
-  for file in "$(disk_option wsrep-provider)" "$(disk_option ssl-key)" \
-    "$(provider_options | value_of socket.ssl_key)"; do
-    case $file in /*) as_unit test -r "$file" || die "The service $unit cannot read $file." ;; esac
-  done
-  if service_is_active; then
-    running=$(ask_server 'select @@wsrep_cluster_name')
-    name=$(disk_option wsrep-cluster-name)
-    [ "${name:-$running}" = "$running" ] ||
-      die "wsrep_cluster_name is $name in the configuration, but the cluster is named $running."
-    running=$(realpath -m "$(ask_server 'select @@datadir')")
-    next=$(data_folder)
-    [ "$next" = "$running" ] || die "MariaDB has its data in $running, but would restart with $next."
-  fi
-  with_next_program validate_options
-}
-
-# A node that was away for long needs a full copy.
-check_state_transfer() {
-  read_options
-  case $(disk_option wsrep-sst-method) in
-    '' | rsync*) need_tools rsync ;;
-    maria*backup) need_tools mariabackup socat ;;
-    *) not_applicable ;;
-  esac
 }
 
 check_dump_space() {

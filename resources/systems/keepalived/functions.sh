@@ -32,6 +32,7 @@ vrrp_configuration() (
   awk '{ sub(/[#!].*/, ""); gsub(/"/, ""); gsub(/[{}]/, "\n&\n"); print }' "./${1##*/}" | while read -r word rest; do
     case $word in
       include*) for file in $rest; do vrrp_configuration "$file" $((${2:-0} + 1)); done ;;
+      script) printf '%s\n' "script=${rest%% *}" ;;
       *) printf '%s\n' "$word" ;;
     esac
   done
@@ -141,33 +142,6 @@ vrrp_masked() (
   trap 'systemctl unmask --runtime -- "$keepalived_unit"' EXIT
   systemctl mask --runtime -- "$keepalived_unit"
   "$@"
-)
-
-# [PROGRAM]. keepalived's test also fails for warnings. Those with which it is running now do not count.
-vrrp_validate() (
-  [ -s "$config_file" ] || die "$config_file is missing or empty."
-  path=${1:-$(vrrp_program)}
-  identity=$(pid=$(service_pid "$keepalived_unit") && process_option "$pid" -i --config-id) || true
-  help=$(run_trusted "${path:=keepalived}" --help 2>&1) || true
-  case $help in *--use-file*) ;; *) fail_unknown "$path does not run. $help" ;; esac
-  printf '%s\n' "$help" | grep -q -e --config-test || not_verified "$path cannot test its configuration."
-  if ! said=$(run_trusted "$path" -t -f "$config_file" ${identity:+-i "$identity"} 2>&1); then
-    known=$(journalctl -q -o cat "_SYSTEMD_INVOCATION_ID=$(service_property InvocationID "$keepalived_unit")" |
-      sed 's/^([^)]*Line [0-9]*) //' | sort -u)
-    said=$(printf '%s\n' "${said:-The test failed without a message.}" |
-      grep -viE \
-        'script_security not enabled|truncating auth_pass|default user .keepalived_script|is not used|deprecated' |
-      uniq | while read -r line; do
-      printf '%s\n' "$known" | grep -qxFe "${line#(*Line *) }" || printf '%s\n' "$line"
-    done | sed 3,\$d)
-    [ -z "$said" ] || die "keepalived rejects $config_file: $said"
-  fi
-  words=$(vrrp_configuration "$config_file" | cut -d / -f 1)
-  for vip in $(vrrp_addresses); do
-    case $vip in *:*) continue ;; esac # IPv6 has many spellings, and parameters can hide any address
-    printf '%s\n' "$words" | grep -qx -e "$vip" -e '[@~].*' -e '.*\$.*' ||
-      die "$config_file no longer has the virtual address $vip."
-  done
 )
 
 # SCHEME HOST. Prints the HTTP status, the target of a redirect or "-", and curl's exit status. Nothing secret is sent.
@@ -351,13 +325,15 @@ proxy_version() (
   printf '%s\n' "${version#*:}"
 )
 
-# Prints the files and folders that HAProxy reads.
+# Prints the files and folders that HAProxy reads; after unit_read_start, those of its next start.
 haproxy_files() (
-  pid=${pid:-$(service_pid)} || {
-    echo /etc/haproxy/haproxy.cfg
-    exit
-  }
-  process_arguments "$pid" | awk 'last == "-f" || rest; { last = $0 } $0 == "--" { rest = 1 }'
+  if [ -n "${next_arguments-}" ]; then
+    printf '%s\n' "$next_arguments"
+  elif pid=${pid:-$(service_pid)}; then
+    process_arguments "$pid"
+  else
+    printf '%s\n' -f /etc/haproxy/haproxy.cfg
+  fi | awk 'last == "-f" || rest; { last = $0 } $0 == "--" { rest = 1 }'
 )
 
 haproxy_configuration() {
@@ -446,65 +422,6 @@ nginx_configuration() (
   file=$(nginx_file)
   run_trusted "$1" -qT ${file:+-c "$file"} | sed '1s/^# configuration file/base/; s/#.*//' |
     tr ';{}' '[\n*]' | tr -d "\"'"
-)
-
-# HAProxy's configuration may use the variables of its service.
-proxy_validate() (
-  case ${program##*/} in
-    nginx*)
-      file=$(nginx_file)
-      set -- -qt ${file:+-c "$file"}
-      ;;
-    *)
-      set -- -c
-      for file in $(haproxy_files); do set -- "$@" -f "$file"; done
-      for name in $(haproxy_configuration | grep -oE '\$\{?[A-Z_][A-Z_0-9]*' | tr -d '{$' |
-        grep -v '^\(LD_\|PATH$\)' | sort -u); do
-        if value=$(process_variable "$(service_pid)" "$name" | grep .); then export "$name=$value"; fi
-      done
-      ;;
-  esac
-  # A valid configuration may get no word at all, so the program first shows that it runs.
-  [ -n "$(run_trusted "$program" -v 2>&1)" ] || fail_unknown "$program does not report its version."
-  said=$(run_with_next_modules "$@" 2>&1) && exit
-  [ $? != 213 ] || not_verified "$said"
-  said=$(printf '%s\n' "$said" | grep -m 2 -E 'ALERT|emerg' || printf '%s\n' "$said")
-  case $said in
-    *module*' instead of '* | *'not binary compatible'*) die "$said Stage the new package of that module too." ;;
-  esac
-  die "$said"
-)
-
-# Neither validator notices a port that another program has, and HAProxy's does not try the addresses.
-proxy_can_listen() (
-  is_occasion roll-back || case ${program##*/} in
-    nginx*) observe nginx_configuration "$program" ;;
-    *) observe haproxy_configuration ;;
-  esac >/dev/null || exit
-  case ${program##*/} in
-    nginx*)
-      nginx_configuration "$program" 2>/dev/null |
-        sed -En '/\s(udp|quic)/d; s/^\s*listen\s+(([0-9.]+):|\S*:)?([0-9]+)(\s.*)?$/\2 \3 bind/p' |
-        sed -E 's/^(0.0.0.0)? /* /'
-      ;;
-    *) haproxy_routes ;;
-  esac | grep -E ' (bind|transparent)$' | while read -r address number how; do
-    other=$(observe ss -ltnp "sport = :$number" | sed 1d | grep -vF -e "(\"${program##*/}\"," -e '("systemd",' |
-      awk -v address="$address" 'address == "*" || $4 ~ /^(\*|0\.0\.0\.0):/ || index($4, address ":") == 1' |
-      cut -sd '"' -f 2 | head -n 1)
-    [ -z "$other" ] || die "$unit is configured to listen on port $number, which $other uses."
-    case $how:$address in transparent:* | *:\* | *:127.*) continue ;; *:*:*) family=ipv6 ;; *) family=ipv4 ;; esac
-    case " $virtual_address " in *" $address "*) ;; *) [ -z "$(ip -o address show to "$address")" ] || continue ;; esac
-    needs="$unit can listen at $address only with net.$family.ip_nonlocal_bind=1"
-    grep -qx 1 "/proc/sys/net/$family/ip_nonlocal_bind" || die "$needs, which is not set."
-    case " $actions " in
-      *' reboot '*)
-        grep -qsE "^[ -]*net.$family.ip_nonlocal_bind *= *1" /etc/sysctl.conf /etc/sysctl.d/*.conf \
-          /usr/lib/sysctl.d/*.conf ||
-          die "$needs, which no file in /etc/sysctl.d sets at boot."
-        ;;
-    esac
-  done
 )
 
 # Prints USE=FILE|KEY|LISTENERS|NAMES for each certificate, and tls=ADDRESS for each listener that serves one.

@@ -161,7 +161,7 @@ probe:
 preflight:
   configuration:
     title: The proxy accepts its configuration on disk
-    run: with_next_program proxy_validate
+    run: with_next_program proxy_check_configuration
     cure: Correct the configuration. The running proxy still uses the one that it loaded earlier.
   listeners:
     title: The proxy can open its ports
@@ -169,7 +169,7 @@ preflight:
     cure: Free the port, set the kernel parameter, or correct the proxy's configuration.
   keepalived-configuration:
     title: keepalived accepts its configuration on disk
-    run: service_startable "$keepalived_unit"; vrrp_validate
+    run: vrrp_check_configuration
     cure: Correct the configuration, and test it with keepalived -t.
     before: [restart, move-address]
   no-preemption:

@@ -12,8 +12,11 @@ patroni_api() {
 patroni_configuration() {
   [ -e "$2" ] || sed -zn 's/^PATRONI_CONFIGURATION=//p' "/proc/$1/environ" | tr -d '\0' | yaml_flatten
   for part in "$2" "${2:-/dev/null}"/*.y*ml; do [ ! -f "$part" ] || yaml_flatten <"$part"; done
-  tr '\n\0' ' \n' <"/proc/$1/environ" |
-    awk -F = 'sub(/^PATRONI_/, "") { name = tolower($1); sub(/_/, ".", name); print name substr($0, length(name) + 1) }'
+  tr '\n\0' ' \n' <"/proc/$1/environ" | patroni_variables_as_keys
+}
+
+patroni_variables_as_keys() {
+  awk -F = 'sub(/^PATRONI_/, "") { name = tolower($1); sub(/_/, ".", name); print name substr($0, length(name) + 1) }'
 }
 
 # TEXT FUNCTION. Calls it with each line that is not empty. A pipe would need a subshell, and bash 4 writes a
@@ -389,12 +392,6 @@ patroni_needs_database() {
   not_verified "$config_file names no data folder that contains a database."
 }
 
-patroni_check_tools() {
-  patroni_needs_database
-  need_tools curl "$(program_beside "$program" patronictl || echo patronictl)" \
-    "$bin/pg_ctl" "$bin/pg_controldata" "$bin/pg_isready"
-}
-
 postgres_is_up() { [ "$(patroni_status state)" = running ]; }
 
 # REASON. Ends a check to which PostgreSQL gave no answer. Only a server that is down has an excuse.
@@ -726,71 +723,6 @@ patroni_leads() {
     patroni_api -f -o /dev/null --url "$endpoint/leader" 2>/dev/null
 }
 patroni_status() { patroni_ask patroni | value_of "$1"; }
-
-# Patroni's validator is stricter than its start: it objects to the ports that Patroni itself has open, for example. So
-# its findings count only if the configuration has changed since the start. Older versions also overlook what the
-# variables define.
-patroni_validate() (
-  [ "$pid" = $$ ] || patroni_export
-  user=$(service_property User)
-  cd "/proc/$pid/cwd" || exit
-  if [ -n "$user" ]; then set -- run_as "$user"; else set -- run_trusted; fi
-  observe "$@" "$program" --version >/dev/null || exit # the validator says nothing about a valid configuration
-  said=$("$@" "$program" --validate-config "$config_file" 2>&1) && exit
-  [ -n "$said" ] || fail_unknown "$program failed without a message."
-  case $said in
-    *Traceback* | *FATAL*)
-      die "Patroni cannot start with $config_file:" \
-        "$(printf '%s\n' "$said" | tail -n 4 | grep -v '^    \|^  File' | paste -sd ' ')"
-      ;;
-  esac
-  [ "$pid" = $$ ] ||
-    [ -n "$(find -L "$config_file" -newermt "$(service_property ExecMainStartTimestamp | cut -d ' ' -f 2,3).999")" ] ||
-    exit 0
-  ! printf '%s\n' "$said" |
-    grep -vE 'already in use|is not reachable|must not contain|^bootstrap\.|authentication\.rewind|Warning|^ |^$' |
-    while read -r key finding; do
-      case $finding in
-        'is not defined'*)
-          ! process_environment "$pid" | grep -qi "^PATRONI_${key#postgresql.authentication.}[_=]" || continue
-          ;;
-      esac
-      printf '%s\n' "$key $finding"
-    done |
-    sed -E 's/^([^ ]*(password|authentication|token)[^ ]*) .* (is not|didn)/\1 \3/' | grep .
-)
-
-# PostgreSQL loads libraries, keys and pg_hba.conf only when it starts, or keeps the old ones if a reload fails.
-postgres_validate() (
-  case $(stat -Lc %a "$data") in *7[05]0) ;; *) die "PostgreSQL refuses $data unless its mode is 0700 or 0750." ;; esac
-  libraries=$(postgres_setting shared_preload_libraries) || exit
-  if [ "$(observe postgres_setting ssl)" = on ]; then
-    cd "$data" || exit
-    certificate=$(postgres_setting ssl_cert_file) secret=$(postgres_setting ssl_key_file)
-    for file in "$certificate" "$secret" "$(postgres_setting ssl_ca_file)" "$(postgres_setting ssl_crl_file)"; do
-      [ -z "$file" ] || run_as "$owner" test -r "$file" || die "PostgreSQL cannot read $file."
-    done
-    case $(stat -Lc %u:%a "$secret") in
-      "$owner":?00 | 0:?[04]0) ;;
-      *) die "PostgreSQL refuses the key $secret, because others have access to it." ;;
-    esac
-    certificates_valid "$certificate" || exit
-    ! public=$(openssl pkey -passin pass: -pubout -in "$secret" 2>/dev/null) ||
-      [ "$public" = "$(openssl x509 -noout -pubkey -in "$certificate")" ] ||
-      die "The key $secret does not belong to $certificate."
-  fi
-  path=$(postgres_query "select replace(current_setting('dynamic_library_path'), '\$libdir', setting)
-    from pg_config where name = 'PKGLIBDIR'") || path=''
-  [ -n "$path" ] || postgres_unanswered "PostgreSQL cannot be asked about its libraries and pg_hba.conf."
-  for name in $(echo "$libraries,$(patroni_option postgresql.parameters.shared_preload_libraries)" | tr ',"' '  ' |
-    sed 's|.libdir/||g'); do
-    for place in '' $(echo "$path" | tr : ' '); do [ ! -f "$place/${name%.so}.so" ] || continue 2; done
-    die "The library $name in shared_preload_libraries is not installed."
-  done
-  errors=$(postgres_query "select 'Line ' || line_number || ' of pg_hba.conf: ' || error from pg_hba_file_rules
-    where error is not null and type is null") || exit
-  [ -z "$errors" ] || die "$errors"
-)
 
 # Prints the settings that wait for a restart with a lower value. A replica cannot use that before the primary does.
 postgres_lowered() {

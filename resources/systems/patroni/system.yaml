@@ -225,18 +225,16 @@ preflight:
       [ "$kind" != witness ] || not_applicable
       [ "$installed_by" != container ] || not_verified "Patroni runs in a container."
       patroni_read || true
+      patroni_read_next
       [ -e "$config_file" ] || [ -z "$data" ] || not_verified "Patroni is configured by its environment."
       [ -e "$config_file" ] || die "$config_file does not exist."
+      patroni_check_files
       with_next_program patroni_validate || exit
       ! is_occasion roll-back && status=$(patroni_ask patroni) && postgres_is_up || exit 0
       [ -f "$data/postmaster.pid" ] || die "$config_file names the data folder \"$data\", which PostgreSQL is not using."
       for field in scope name; do
         running=$(printf '%s\n' "$status" | value_of "patroni.$field")
         [ -z "$running" ] || [ "$running" = "$(patroni_option "$field" || echo "$running")" ] || die "$config_file changes the $field; Patroni is running with \"$running\"."
-      done
-      for field in certfile keyfile cafile; do
-        file=$(patroni_file "restapi.$field")
-        [ -z "$file" ] || run_as "$owner" test -r "$file" || die "Patroni cannot read $file."
       done
     cure: Correct the configuration, and test it with patroni --validate-config.
   postgresql-configuration:

@@ -1,0 +1,88 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# What the files of the service $unit demand at its next start, which may differ from what the running process got.
+# shellcheck shell=sh disable=SC2154,SC2034,SC2015 # settings are variables, and the callers read the results
+
+# Prints the NAME=VALUE lines of unit_environment, and those that systemd adds.
+unit_whole_environment() (
+  own=$(unit_environment) || exit
+  {
+    printf '%s\n' "$own"
+    observe systemctl show-environment | sed "s/=\$'\(.*\)'\$/=\1/"
+    ! pid=$(service_pid) || process_environment "$pid" | sed -En '/^([A-Z]+_DIRECTORY|HOME|USER)=/p'
+  } | awk -F = 'NF && !seen[$1]++'
+)
+
+# NAME. Sets $next_arguments, one a line, and $next_environment. Fails unless the unit starts this program directly.
+unit_read_start() {
+  [ -n "${unit-}" ] && [ "${installed_by-}" != container ] || return
+  unit_identify
+  unit_text=$(unit_lines)
+  [ -n "$unit_text" ] || die "The unit file of $unit is missing or damaged."
+  q_variables=$(unit_whole_environment) || exit
+  q_words=$(unit_command "$q_variables")
+  cut_first_line "$q_words"
+  [ "${q_first_line##*/}" = "$1" ] || return
+  case $q_words in *%[a-zA-Z]*) return 1 ;; esac
+  next_arguments=$(printf '%s\n' "$q_words" | sed 1d)
+  next_environment=$q_variables
+}
+
+# Sets $unit_start for as_service. It stays empty for root, and for a user whose rights only systemd can set up.
+unit_read_user() {
+  unit_start=''
+  unit_text=${unit_text:-$(unit_lines)}
+  unit_values User >/dev/null
+  case ${q_last:-root}:$unit_text in root:* | *AmbientCapabilities=*CAP_DAC_* | *DynamicUser=[yt1]*) return 0 ;; esac
+  have setpriv && id -- "$q_last" >/dev/null 2>&1 || return 0
+  unit_start=$(unit_prefix) || exit
+  as_unit true 2>/dev/null || unit_start='' # The working folder may exist only while the service runs.
+}
+
+# systemd skips the start, without an error, if one of these is not met.
+unit_check_conditions() {
+  printf '%s\n' "$unit_text" | awk -F = '
+    BEGIN { is["PathExists"] = "-e"; is["PathIsDirectory"] = "-d"; is["FileNotEmpty"] = "-s" }
+    !sub(/^(Condition|Assert)/, "") { next }
+    $2 == "" { list = "" }
+    NF == 2 && $1 in is && $2 ~ /^\/[^%]*$/ && $2 !~ /^\/run\// { list = list is[$1] " " $2 "\n" }
+    END { printf "%s", list }' | while read -r q_test q_path; do
+    test "$q_test" "$q_path" || die "$unit_id starts only with $q_path, which is missing or empty."
+  done
+}
+
+# Prints "root PATH" or "user PATH" for each program whose failure fails the start.
+unit_programs() {
+  printf '%s\n' "$unit_text" | awk -F '[= \t]' '
+    $1 == "PermissionsStartOnly" { only = $2 ~ /^([yt1]|on)/ }
+    $1 ~ /^Exec(Condition|Start(Pre|Post)?)$/ { list[$1] = $2 == "" ? "" : list[$1] " " $2 }
+    END {
+      for (key in list) for (n = split(list[key], word, " "); n; n--) {
+        path = word[n]
+        sub(/^[@:+!]*/, "", path)
+        if (path ~ /^\/[^%\\]*$/ && path !~ /^\/run\// && !seen[path]++)
+          print (word[n] ~ /^[@:]*[+!]/ || (only && key != "ExecStart") ? "root" : "user"), path
+      }
+    }'
+}
+
+# A rollback, or an installation for a service that is down, may be meant to replace damaged programs.
+is_repair() { is_occasion roll-back || { is_occasion install && ! service_is_active; }; }
+
+# UNIT. Any installation replaces $program.
+unit_check_files() (
+  unit=$1
+  unit_identify
+  case $unit_id:$(id -u) in *.service:0) ;; *) exit 0 ;; esac
+  unit_text=$(unit_lines 'Unit|Service') || exit
+  case $unit_text in *Exec*=*) ;; *) die "The unit file of $unit_id is missing or names no command." ;; esac
+  ! is_repair || exit 0
+  unit_check_conditions || exit
+  library_path=$(unit_whole_environment) || exit
+  library_path=$(printf '%s\n' "$library_path" | value_of LD_LIBRARY_PATH)
+  unit_read_user
+  unit_programs | while read -r service_user path; do
+    [ "$service_user" = root ] || service_user=''
+    [ "$path" != "${program-}" ] || ! is_occasion install || continue
+    need_program "$path"
+  done
+)

@@ -1,0 +1,163 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Whether Patroni and PostgreSQL would start with what is on disk.
+# shellcheck shell=sh disable=SC2154,SC2034,SC2030,SC2031,SC2015 # settings are variables, and the library reads others
+
+patroni_check_tools() {
+  patroni_needs_database
+  need_tools curl "$(program_beside "$program" patronictl || echo patronictl)" \
+    "$bin/pg_ctl" "$bin/pg_controldata" "$bin/pg_isready"
+  for tool in pg_ctl pg_controldata pg_isready; do
+    postgres_run "$tool" --version >/dev/null || die "PostgreSQL's user cannot run $bin/$tool."
+  done
+}
+
+# After patroni_read. Changes $config_file, $configuration and $data to those of the next start, if the unit tells them.
+patroni_read_next() {
+  service_user=''
+  if ! unit_read_start "${program##*/}"; then
+    service_user=${owner-}
+    return
+  fi
+  unit_read_user
+  file=$(printf '%s\n' "$next_arguments" | grep -m 1 '^/') || file=$config_file
+  [ -e "$file" ] || [ "$file" = "$config_file" ] || die "$unit would start with $file, which does not exist."
+  config_file=$file
+  [ -e "$config_file" ] || return 0
+  configuration=$(
+    patroni_configuration $$ "$config_file"
+    printf '%s\n' "$next_environment" | patroni_variables_as_keys
+  )
+  data=$(patroni_file postgresql.data_dir)
+  # The unit usually marks its environment file as optional.
+  for key in $(process_environment "$pid" | patroni_variables_as_keys | sed -En '
+    s/^(etcd3?|consul|zookeeper)\.(host|url).*/\1/p
+    s/^(name|namespace|scope|(restapi|postgresql|replication|superuser|etcd3?)\.[a-z_]*)=..*/\1/p'); do
+    printf '%s\n' "$configuration" | sed 's/^postgresql\.authentication\.//; s/^restapi\.authentication/restapi/' |
+      grep -q "^${key}[.=]" ||
+      die "Patroni runs with $key from its environment, but neither the unit nor $config_file sets that any more."
+  done
+}
+
+# The validator opens none of these. libpq needs its CA only to verify the server, and also accepts DER keys.
+patroni_check_files() {
+  need_key_pair "$(patroni_file restapi.certfile)" "$(patroni_file restapi.keyfile)"
+  need_certificate "$(patroni_file restapi.cafile)"
+  if printf '%s\n' "$configuration" | grep -qE '^(etcd3?|consul)\.[^=]*=.*https'; then
+    need_key_pair "$(patroni_file etcd.cert etcd3.cert consul.cert)" "$(patroni_file etcd.key etcd3.key consul.key)"
+    need_certificate "$(patroni_file etcd.cacert etcd3.cacert consul.cacert)"
+  fi
+  for role in replication superuser; do
+    login=postgresql.authentication.$role
+    patroni_lookup "$role.sslmode" "$login.sslmode" || true
+    case $option in
+      disable) continue ;;
+      verify-*) need_certificate "$(patroni_option "$role.sslrootcert" "$login.sslrootcert" | grep ^/)" ;;
+    esac
+    patroni_lookup "$role.sslkey" "$login.sslkey" || continue
+    case $option in
+      /*.der | /*.pk8) need_readable "$option" ;;
+      /*) need_key_pair "$(postgres_file "$role.sslcert" "$login.sslcert")" "$option" ;;
+    esac
+  done
+  file=$(patroni_file postgresql.pgpass)
+  [ -n "$file" ] || file=$(getent passwd "${owner:-0}" | cut -d : -f 6)/pgpass
+  [ ! -e "$file" ] || as_service test -w "$file" || die "Patroni cannot write to $file."
+}
+
+# COMMAND…, which runs a program as Patroni's user. Patroni loads these modules only once it starts in earnest.
+patroni_check_modules() (
+  python=$(program_interpreter "$program")
+  case $python in /*python*) ;; *) exit 0 ;; esac
+  store=$(printf '%s\n' "$configuration" |
+    sed -En 's/^(etcd3?|consul|zookeeper|exhibitor|kubernetes|raft)\..*/.\1/p' | sort | head -n 1)
+  said=$("$@" "$python" -Bc "import os, sys
+sys.path[0] = os.path.dirname(os.path.realpath(sys.argv[1]))
+import patroni.api, patroni.dcs$store, patroni.ha, patroni.log, patroni.postgresql, patroni.watchdog.linux
+print('loaded')" "$program" 2>&1) || true
+  case $said in
+    *loaded) ;;
+    *) die "Patroni cannot load its modules: $(printf '%s\n' "$said" | grep -v '^    ' | tail -n 2 | paste -sd ' ')" ;;
+  esac
+)
+
+# NAME=VALUE
+patroni_export_variable() { case $1 in PATRONI_*) export "${1?}" ;; esac }
+
+# Patroni's validator is stricter than its start: it objects to the ports that Patroni itself has open, for example. So
+# its findings count only if the configuration has changed since the start. Older versions also overlook what the
+# variables define.
+patroni_validate() (
+  [ "$pid" = $$ ] || patroni_export
+  each_line "${next_environment-}" patroni_export_variable
+  user=$(service_property User)
+  cd "/proc/$pid/cwd" || exit
+  if [ -n "$user" ]; then set -- run_as "$user"; else set -- run_trusted; fi
+  observe "$@" "$program" --version >/dev/null || exit # the validator says nothing about a valid configuration
+  patroni_check_modules "$@" || exit
+  said=$("$@" "$program" --validate-config "$config_file" 2>&1) && exit
+  [ -n "$said" ] || fail_unknown "$program failed without a message."
+  case $said in
+    *Traceback* | *FATAL*)
+      die "Patroni cannot start with $config_file:" \
+        "$(printf '%s\n' "$said" | tail -n 4 | grep -v '^    \|^  File' | paste -sd ' ')"
+      ;;
+  esac
+  [ "$pid" = $$ ] ||
+    [ -n "$(find -L "$config_file" -newermt "$(service_property ExecMainStartTimestamp | cut -d ' ' -f 2,3).999")" ] ||
+    exit 0
+  ! printf '%s\n' "$said" |
+    grep -vE 'already in use|is not reachable|must not contain|^bootstrap\.|authentication\.rewind|Warning|^ |^$' |
+    while read -r key finding; do
+      case $finding in
+        'is not defined'*)
+          ! process_environment "$pid" | grep -qi "^PATRONI_${key#postgresql.authentication.}[_=]" || continue
+          ;;
+      esac
+      printf '%s\n' "$key $finding"
+    done |
+    sed -E 's/^([^ ]*(password|authentication|token)[^ ]*) .* (is not|didn)/\1 \3/' | grep .
+)
+
+# PostgreSQL loads libraries, keys and pg_hba.conf only when it starts, or keeps the old ones if a reload fails.
+postgres_validate() (
+  service_user=$owner
+  case $(stat -Lc %a "$data") in *7[05]0) ;; *) die "PostgreSQL refuses $data unless its mode is 0700 or 0750." ;; esac
+  libraries=$(postgres_setting shared_preload_libraries) || exit
+  if [ "$(observe postgres_setting ssl)" = on ]; then
+    cd "$data" || exit
+    certificate=$(postgres_setting ssl_cert_file) secret=$(postgres_setting ssl_key_file)
+    need_key_pair "$certificate" "$secret"
+    need_certificate "$(postgres_setting ssl_ca_file)"
+    revoked=$(postgres_setting ssl_crl_file)
+    need_readable "$revoked"
+    [ -z "$revoked" ] || ! have openssl || openssl crl -noout -in "$revoked" 2>/dev/null ||
+      die "openssl cannot read the revocation list $revoked."
+    case $(stat -Lc %u:%a "$secret") in
+      "$owner":?00 | 0:?[04]0) ;;
+      *) die "PostgreSQL refuses the key $secret, because others have access to it." ;;
+    esac
+    certificates_valid "$certificate" || exit
+  fi
+  path=$(postgres_query "select replace(current_setting('dynamic_library_path'), '\$libdir', setting)
+    from pg_config where name = 'PKGLIBDIR'") || path=''
+  [ -n "$path" ] || postgres_unanswered "PostgreSQL cannot be asked about its libraries and pg_hba.conf."
+  library_path=$(process_library_path "$(head -n 1 "$data/postmaster.pid")")
+  for name in $(echo "$libraries,$(patroni_option postgresql.parameters.shared_preload_libraries)" | tr ',"' '  ' |
+    sed 's|.libdir/||g'); do
+    postgres_need_library "$name" || die "The library $name in shared_preload_libraries is not installed."
+  done
+  postgres_need_library libpqwalreceiver || die "The library libpqwalreceiver, which a replica needs, is not installed."
+  errors=$(postgres_query "select 'Line ' || line_number || ' of pg_hba.conf: ' || error from pg_hba_file_rules
+    where error is not null and type is null") || exit
+  [ -z "$errors" ] || die "$errors"
+)
+
+# NAME. Fails if it is not on $path, and ends the script if it cannot be loaded.
+postgres_need_library() {
+  for place in '' $(echo "$path" | tr : ' '); do
+    [ -f "$place/${1%.so}.so" ] || continue
+    need_library "$place/${1%.so}.so"
+    return
+  done
+  return 1
+}
