@@ -63,6 +63,12 @@ std::vector<NodeId> nodesToInspect(const procedure::Plan& plan)
                     && commandIn(step.act) != nullptr))) {
             nodes.insert(*step.node);
         }
+        // The node that is chosen to take over is not disturbed either, but it must be fit for
+        // that.
+        if (const act::Command* command = commandIn(step.act);
+            step.node && command != nullptr && command->action == u"name-member") {
+            nodes.insert(*step.node);
+        }
     }
     return {nodes.begin(), nodes.end()};
 }
