@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The Patroni definition on three real hosts.
 source "$(dirname "$0")/lib.sh"
+source "$(dirname "$0")/patroni-cluster.sh"
 
 start_patroni() {
   local file files=() hashes=()
@@ -79,20 +80,6 @@ case_switchover_refused() {
   expect_once_each install "$primary"
   expect_unharmed 2
 }
-
-readonly data=/var/lib/postgresql/pg config=/etc/patroni/config.yml
-
-start_connected() {
-  start_lab 3 patroni
-  connect patroni
-  find_roles
-}
-find_roles() {
-  primary=$(lab leader) first=$(followers | sed -n 1p) second=$(followers | sed -n 2p)
-}
-sql() { on "$1" "cd /; runuser -u postgres -- psql -qAtc \"$2\""; }
-configure() { on "$primary" "curl -fsS -o /dev/null -X PATCH -d '$1' 127.0.0.1:8008/config"; }
-tag() { on_each "$1" "sed -i /^tags:/d $config; echo 'tags: {$2}' >>$config; systemctl reload patroni"; }
 
 case_serving() {
   start_connected

@@ -44,6 +44,77 @@ STAND_INS
   equal "$(echo parts/* enabled/*)" 'parts/a.cfg parts/notes enabled/shop'
 }
 
+patroni_member() { # name role [further fields]
+  printf '{%s"port": 5433, "host": "%s", "api_url": "http://%s/patroni", "name": "%s", "role": "%s"}' "${3-}" "$1" "$1" "$1" "$2"
+}
+
+# Member a leads. The members in $behind have applied nothing, and $extra is added to each member's status.
+use_patroni() {
+  use_definition patroni <<'STAND_INS'
+patroni_api() {
+  for url; do :; done
+  case $url in
+    */liveness) echo "$*" | grep -o 'http://[^ ]*liveness' ;;
+    */cluster) [ -n "$listed" ] && echo "{\"members\": [$listed]}" ;;
+    */config) case $* in */cluster*) echo "{\"members\": [$listed]}" ;; *) echo "{\"ttl\": 30$dynamic}" ;; esac ;;
+    http://[$behind]/replica*) return 22 ;;
+    */replica*) ;;
+    http://a/*) echo '{"xlog": {"location": 90000000000}}' ;;
+    *) echo "{\"xlog\": {\"received_location\": 89999999000, \"replayed_location\": 1}$extra}" ;;
+  esac
+}
+patroni_read() { bin=$work data=$work folder=$work configuration=postgresql.listen=c; }
+patroni_followers() { printf '%s\n' b c; }
+postgres_probe_at() { printf '%s\n' "$answers" | value_of "$1" | grep . || echo "refused $1 is down."; }
+date() { echo 0 >>"$work/clock" && echo $(($(wc -l <"$work/clock") * 60)); }
+STAND_INS
+  endpoint=http://a member_name=a kind=member installed_by=deb max_lag=1MB nodes='a b c' behind=x dynamic='' extra=''
+  export work
+  touch psql postgresql.conf
+  chmod +x psql
+}
+
+test_patroni_successor() {
+  use_patroni
+  for role in sync_standby quorum_standby; do
+    listed="$(patroni_member a leader), $(patroni_member c replica), $(patroni_member b "$role")" behind=x extra=''
+    prints b patroni_successor
+    behind=b
+    refuses 'b is more than 1MB behind' patroni_successor
+    extra=', "tags": {"noloadbalance": true}'
+    refuses 'b is more than 1MB behind' patroni_successor
+  done
+  listed="$(patroni_member a leader), $(patroni_member c replica)" extra=', "watchdog_failed": true'
+  refuses watchdog patroni_successor
+  extra='' dynamic=', "maximum_lag_on_failover": 999'
+  refuses maximum_lag_on_failover patroni_successor
+  dynamic=', "synchronous_mode": true'
+  refuses 'only a synchronous standby' patroni_successor
+  listed="$(patroni_member a standby_leader), $(patroni_member c replica)"
+  prints c patroni_successor
+}
+
+test_patroni_probe() {
+  use_patroni
+  listed="$(patroni_member a replica), $(patroni_member ::2 leader '"tags": {"name": "a"}, ')" answers=::2:5433=served
+  succeeds patroni_probe
+  prints "{\"members\": [$listed]}
+http://::2/liveness" patroni_cluster
+  answers=::2:5433=standby
+  refuses 'No member accepts writes' patroni_probe
+  listed=$(patroni_member ::2 standby_leader)
+  succeeds patroni_probe
+  listed='' answers=b:5432=served
+  succeeds patroni_probe
+  answers=''
+  refuses 'is down' patroni_probe
+  answers='b:5432=unknown No such name.'
+  refuses 'No such name' patroni_probe
+  echo "primary_conninfo = 'user=r host=10.0.0.2 port=5432'" >postgresql.conf
+  answers=10.0.0.2:5432=served
+  succeeds patroni_probe
+}
+
 # The lab has only etcd 3.5, and Kubernetes up to 1.34.
 test_kubeadm_etcd_steps() {
   use_definition kubeadm <<'STAND_INS'

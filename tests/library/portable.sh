@@ -202,34 +202,6 @@ test_etcd_refuses_status() {
   done
 }
 
-# JSON has no order of fields. The stand-in for setpriv prints how the primary would be asked.
-test_patroni_field_order() {
-  stand_in setpriv 'shift 7; echo "$*"'
-  stand_in curl 'case $* in
-      *liveness*) echo "$*" | grep -o "http://[^ ]*liveness" ;;
-      */cluster*) [ -n "$members" ] && echo "{\"members\": [$members]}" ;;
-      */patroni) echo "$own" ;;
-    esac'
-  touch pg_isready && chmod +x pg_isready
-  endpoint=http://a:8008 member_name=a bin_dir=$work insecure='' ca_file='' cert_file=''
-  patroni=". $library/../systems/patroni/functions.sh"
-  replica='{"api_url": "http://a:8008/patroni", "host": "a", "name": "a", "port": 5432, "role": "replica", "state": "streaming"}'
-  for role in leader standby_leader; do
-    members=$replica', {"api_url": "http://b:8008/patroni", "tags": {"name": "a"}, "port": 5433, "host": "::2", "name": "b", "role": "'$role'"}'
-    prints '-U postgres -h ::2 -p 5433 -t 1' eval "$patroni; patroni_probe"
-  done
-  prints "{\"members\": [$members]}
-http://b:8008/liveness" eval "$patroni; patroni_cluster"
-  members=$replica
-  refuses 'has no primary' eval "$patroni; patroni_probe"
-  members='{"name": "b", "role": "leader"}'
-  refuses "does not give the primary's address" eval "$patroni; patroni_probe"
-  members='' own='{"cluster_unlocked": true, "role": "replica"}'
-  refuses 'knows of no primary' eval "$patroni; patroni_probe"
-  own='{"cluster_unlocked": true, "role": "replica", "pause": true}'
-  refuses 'does not list' eval "$patroni; patroni_probe"
-}
-
 # The stand-in's properties are those of the moment at which it is asked.
 test_saved_properties() {
   . "$library/unit-saved.sh"

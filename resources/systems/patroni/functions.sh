@@ -323,9 +323,10 @@ patroni_listed() {
   json_flatten | awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
     END { for (i = 0; (m = "members." i ".") "name" in v; i++) {
       priority = v[m "tags.failover_priority"] == "" ? 1 : v[m "tags.failover_priority"] + 0
-      barred = priority <= 0 || (v[m "tags.nofailover"] v[m "tags.noloadbalance"]) !~ /^(false)*$/
+      barred = priority <= 0 || v[m "tags.nofailover"] !~ /^(false)?$/ ||
+        v[m "role"] !~ /_standby$/ && v[m "tags.noloadbalance"] !~ /^(false)?$/
       sub(/\/patroni$/, "", v[m "api_url"])
-      print (v[m "role"] ~ /leader/ ? 0 : barred ? 3 : v[m "role"] == "replica" ? 2 : 1), priority,
+      print (v[m "role"] ~ /leader/ ? 0 : barred ? 3 : v[m "role"] ~ /_standby$/ ? 1 : 2), priority,
         (v[m "api_url"] == "" ? "-" : v[m "api_url"]),
         v[m "host"] ":" v[m "port"], v[m "name"] } }'
 }
@@ -338,23 +339,6 @@ patroni_followers() {
         if (v[r "state"] == "streaming") print v[r "application_name"]
     }'
 }
-
-patroni_in_sync() { patroni_api -f -o /dev/null --url "$1/replica?lag=$max_lag"; }
-
-# RANK. Another member leads, and those up to this rank follow it, directly or in a cascade.
-patroni_settled() (
-  [ "$(patroni_api -f --url "$endpoint/health" | json_flatten | value_of role)" = replica ] ||
-    die "This node is not a running replica."
-  all=$(patroni_members)
-  patroni_api -f -o /dev/null --url "$(echo "$all" | awk '$1 == 0 { print $3 }')/leader" ||
-    die "The cluster has no primary."
-  streaming=$(echo "$all" | while read -r _ _ url _; do patroni_followers "$url"; done)
-  printf '%s\n' "$all" | while read -r rank _ url _ name; do
-    [ "$rank" = 0 ] || [ "$rank" -gt "$1" ] ||
-      { printf '%s\n' "$streaming" | grep -qxFe "$name" && { [ "$rank" = 3 ] || patroni_in_sync "$url"; }; } ||
-      die "$name does not follow the new primary."
-  done
-)
 
 patroni_check() {
   if [ "$kind" = witness ]; then
@@ -440,6 +424,13 @@ postgres_query() (
   patroni_lookup postgresql.database || option=postgres
   export PGDATABASE="${3:-$option}"
   postgres_run psql -XwAtq -h "$host" -p "$number" -c "$1"
+)
+
+# QUERY. Prints its rows, which have one column. No answer is never taken for no rows.
+postgres_rows() (
+  rows=$(postgres_query "select 'asked' union all ($1)" "${q_request_seconds:-2}") || rows=''
+  [ -n "$rows" ] || postgres_unanswered "PostgreSQL runs, but cannot be asked."
+  printf '%s\n' "$rows" | sed '0,/^asked$/{//d}'
 )
 
 # HOST:PORT SECONDS. It needs no password, and also works with a pooler.
@@ -620,95 +611,6 @@ patroni_poll_member() {
   patroni_cluster
 }
 
-# Connects to the member that holds the leader lock. This runs twice a second, so it does not read the configuration.
-patroni_probe() (
-  [ -x "${bin_dir:-/nonexistent}/pg_isready" ] || not_verified "This host has no pg_isready."
-  if ! list=$(patroni_api -f -m 0.8 --url "$endpoint/cluster"); then
-    case $(patroni_api -m 0.2 --url "$endpoint/patroni") in
-      *'"pause"'* | *failsafe_mode_is_active*) ;;
-      *'"role": "replica"'*cluster_unlocked* | *cluster_unlocked*'"role": "replica"'*)
-        die "This host knows of no primary."
-        ;;
-    esac
-    not_verified "Patroni does not list its members."
-  fi
-  set -f
-  # shellcheck disable=SC2046 # the fields of one line
-  set -- $(printf '%s\n' "$list" | patroni_listed | grep '^0 ')
-  [ $# -gt 0 ] || die "The cluster has no primary."
-  case $4 in *: | :[0-9]*) not_verified "Patroni does not give the primary's address." ;; esac
-  export HOME=/
-  exec setpriv --reuid nobody --regid 65534 --clear-groups --no-new-privs "$bin_dir/pg_isready" -U postgres \
-    -h "${4%:*}" -p "${4##*:}" -t 1
-)
-
-# Prints the name of the best replica that streams from this primary, confirms that it is in sync, and
-# accepts connections.
-# A busy replica may need a moment. $new_leader limits the choice to one.
-patroni_successor() (
-  wait_seconds=10
-  deadline=$(($(date +%s) + wait_seconds))
-  patroni_read || bin=/nonexistent
-  until streaming=$(patroni_followers "$endpoint") &&
-    patroni_members | grep '^[12] ' | while read -r _ _ url address name; do
-      [ "${new_leader:-$name}" = "$name" ] || continue
-      if printf '%s\n' "$streaming" | grep -qxFe "$name" && patroni_in_sync "$url" &&
-      { [ ! -x "$bin/pg_isready" ] || postgres_accepts "$address" 2 >&2; }; then
-        printf '%s\n' "$name"
-        break
-      fi
-    done | grep .; do
-    [ "$(date +%s)" -lt "$deadline" ] ||
-      die "No replica${new_leader:+ named $new_leader} is in sync, accepts connections and is allowed to take over." \
-        "The primary was left alone."
-    sleep 1
-  done
-)
-
-# patronictl exits with 0 when it is refused.
-# A delayed replica reconnects only when it has replayed what it has, so those that are no candidates
-# get 30 s to follow.
-patroni_switchover() (
-  [ "$kind" != witness ] || exit 0
-  status=$(patroni_api -o /dev/null -w '%{http_code}' --url "$endpoint/leader")
-  [ "$status" = 200 ] || {
-    echo "This node is no longer the primary."
-    exit 0
-  }
-  postgres_checkpoint
-  all=$(patroni_members)
-  candidate=$(patroni_successor)
-  result=$(patroni_ctl switchover --leader "$(printf '%s\n' "$all" | grep '^0 ' | cut -d ' ' -f 5-)" \
-    --candidate "$candidate" --force 2>&1) || true
-  printf '%s\n' "$result"
-  echo "$result" | grep -qi 'Successfully switched over\|falling back to DCS' # the check decides
-  deadline=$(($(date +%s) + 30))
-  until patroni_settled 3 2>/dev/null || [ "$(date +%s)" -ge "$deadline" ]; do sleep 1; done
-)
-
-patroni_check_candidate() (
-  [ "$kind" != witness ] || die "A witness has no database."
-  all=$(patroni_members)
-  rank=$(printf '%s\n' "$all" | while read -r rank _ _ _ name; do [ "$name" != "$member_name" ] || echo "$rank"; done)
-  case $rank in
-    0) die "This node is already the primary." ;;
-    1) ;;
-    2) ! printf '%s\n' "$all" | grep -q '^1 ' || die "In synchronous mode, only a synchronous standby can take over." ;;
-    3) die "Its tags bar this replica from taking over." ;;
-    *) fail_unknown "Patroni does not list the member $member_name." ;;
-  esac
-)
-
-# Only a container has an excuse for not trying the successor's port.
-patroni_check_successor() {
-  patroni_leads || not_applicable
-  if [ "$installed_by" != container ]; then
-    patroni_needs_database
-    need_tools "$bin/pg_isready"
-  fi
-  patroni_successor
-}
-
 # PATH. Prints the reply as KEY=VALUE lines. A Patroni that is down gives a plain failure; any other lack of a
 # reply is unknown.
 patroni_ask() (
@@ -771,6 +673,13 @@ patroni_ctl_member() (
   printf '%s\n' "$result"
   echo "$result" | grep -q '^Success'
 )
+
+# After a failure, the wait finds PostgreSQL's own error.
+patroni_restart_postgresql() {
+  patroni_ctl_member restart && return
+  patroni_await_start
+  return 1
+}
 
 # Prints the folders that a new copy replaces: the data folder, and those outside it with its log and its tablespaces.
 postgres_folders() (
@@ -1008,14 +917,13 @@ postgres_checkpoint() (
 # SECONDS. Fails, and names the oldest, if clients have had transactions open for longer.
 # Their statements may contain secrets.
 postgres_no_transactions() (
-  found=$(postgres_query "select 'asked' union all (select format(
+  found=$(postgres_rows "select format(
     'Open transactions that a restart or switchover would abort: %s. '
     'The oldest began %s s ago (user %s, database %s, process %s).',
     count(*) over (), extract(epoch from now() - xact_start)::int, usename, datname, pid) from pg_stat_activity
     where backend_type = 'client backend' and application_name <> 'quorate' and xact_start < now() - interval '$1 s'
-    order by xact_start limit 1)") || found=''
-  [ -n "$found" ] || postgres_unanswered "PostgreSQL cannot be asked about its transactions."
-  [ "$found" = asked ] || die "$(printf '%s\n' "$found" | grep -vx asked)"
+    order by xact_start limit 1") || exit
+  [ -z "$found" ] || die "$found"
 )
 
 postgres_no_long_transactions() (

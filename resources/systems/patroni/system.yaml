@@ -292,6 +292,28 @@ preflight:
     run: patroni_check_candidate
     cure: Choose another replica.
     before: [name-member]
+  logical-slots:
+    title: The new primary would have the logical replication slots
+    run: patroni_check_logical_slots
+    cure: Declare them under "slots" with patronictl edit-config, or make them failover slots. Otherwise, their consumers need a new copy of the data.
+    before: [hand-over]
+    severity: warning
+  running-backup:
+    title: No backup is running
+    run: patroni_needs_database; postgres_check_backups
+    cure: Wait until the backup has ended, or cancel it.
+    before: [restart, hand-over]
+  archiver:
+    title: The WAL archiver keeps up
+    run: patroni_needs_database; postgres_check_archiver
+    cure: Repair archive_command, or wait until the archive has caught up. PostgreSQL's log has its errors.
+    before: [restart, hand-over]
+  replication-clients:
+    title: Only members replicate from this node
+    run: patroni_needs_database; patroni_check_replication_clients
+    cure: Make sure that they reconnect by themselves.
+    before: [restart, hand-over]
+    severity: info
   long-transactions:
     title: No long transaction would be aborted
     run: patroni_needs_database; postgres_no_long_transactions
@@ -462,7 +484,12 @@ actions:
     check: patroni_check
     check-timeout: 3 min
   roll-back: {run: service_restart_after package_roll_back; patroni_await_start, check: patroni_check, check-timeout: 3 min}
-  restart: {title: Restart Patroni and PostgreSQL, run: service_restart; patroni_await_start, check: patroni_check, check-timeout: 3 min}
+  restart:
+    title: Restart Patroni and PostgreSQL
+    run: postgres_watch_stop service_restart; patroni_await_start
+    check: patroni_check
+    check-timeout: 3 min
+  stop-service: {run: 'postgres_watch_stop systemctl stop -- "$service"'}
   await-start: {title: Check that PostgreSQL starts, run: patroni_await_start, takes-node-away: false, repeatable: true}
 
   start-stopped:
@@ -486,7 +513,7 @@ actions:
   restart-pending:
     run: |
       ! patroni_applied 2>/dev/null || { echo "No setting is pending."; exit 0; }
-      patroni_ctl_member restart || { patroni_await_start; exit 1; }
+      postgres_watch_stop patroni_restart_postgresql
     check: patroni_check
     check-timeout: 3 min
   settings-applied: {check: patroni_applied, check-timeout: 10 s}
@@ -501,7 +528,7 @@ actions:
     destroys: >-
       The database on {node} is replaced with a copy of the primary's, so changes that exist only there leave the cluster. Unless a
       check says otherwise, the present data is kept beside its folder.
-    repairs: [postgresql-configuration, recovery-flags, database-tools, long-transactions, space]
+    repairs: [postgresql-configuration, recovery-flags, database-tools, long-transactions, archiver, space]
     run: patroni_reinitialise
     check: |
       patroni_members | while read -r _ _ url _; do patroni_followers "$url"; done | grep -qxFe "$member_name" || die "The replica is not streaming."

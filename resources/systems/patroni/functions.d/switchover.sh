@@ -1,0 +1,174 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Choosing the primary's successor, and moving the role to it.
+# shellcheck shell=sh disable=SC2154,SC2015,SC2030,SC2031
+
+# URL. Prints the furthest position in the write-ahead log that this member has, and the one that it has applied.
+patroni_positions() {
+  patroni_api -f --url "$1/patroni" | json_flatten | awk -F = '
+    $1 ~ /^xlog\..*location$/ && $2 + 0 > furthest + 0 { furthest = $2 }
+    $1 ~ /^xlog\.(replayed_)?location$/ { applied = $2 }
+    END { print furthest + 0 ? furthest : 0, applied + 0 ? applied : 0 }'
+}
+
+# URL. Patroni does not judge the lag of a replica with the tag noloadbalance, so that is computed here.
+patroni_in_sync() (
+  patroni_api -f -o /dev/null --url "$1/replica?lag=$max_lag" 2>/dev/null && exit
+  patroni_api -f --url "$1/health" | json_flatten | grep -qix tags.noloadbalance=true || exit
+  primary=$(patroni_positions "$(patroni_members | awk '$1 == 0 { print $3 }')")
+  replica=$(patroni_positions "$1")
+  bytes_max=$(printf '%s\n' "$max_lag" | tr -d ' B' | tr k K | numfmt --from iec) || exit
+  [ "${primary% *}" -gt 0 ] && [ $((${primary% *} - ${replica#* })) -le "$bytes_max" ]
+)
+
+# Prints the lines of patroni_members for those whose role and tags let them take over, the best first.
+# A standby cluster has no synchronous standby, whatever its configuration says.
+patroni_candidates() (
+  all=$(observe patroni_members) || exit
+  config=$(observe patroni_ask config) || exit
+  ranks=12
+  ! printf '%s\n' "$config" | grep -qixE 'synchronous_mode=(true|on|yes|1|quorum)' || ranks=1
+  [ "$(patroni_ask cluster | grep -c '\.role=standby_leader$')" = 0 ] || ranks=12
+  ! printf '%s\n' "$all" | grep -q '^1 ' || ranks=1
+  printf '%s\n' "$all" | grep "^[$ranks] " || true
+)
+
+# URL HOST:PORT NAME. On the primary, fails with the reason why this candidate cannot take over now.
+patroni_judge_candidate() (
+  default_lag_bytes=1048576
+  patroni_followers "$endpoint" | grep -qxFe "$3" || die "$3 does not stream from the primary."
+  status=$(patroni_api -f --url "$1/patroni" 2>/dev/null) || die "Patroni on $3 does not respond."
+  status=$(printf '%s\n' "$status" | json_flatten)
+  ! printf '%s\n' "$status" | grep -qx watchdog_failed=true || die "$3 cannot use its required watchdog."
+  ! printf '%s\n' "$status" | grep -qix tags.nofailover=true || die "$3 has the tag nofailover."
+  patroni_in_sync "$1" || die "$3 is more than $max_lag behind."
+  bytes_max=$(patroni_ask config | value_of maximum_lag_on_failover | grep -x '[0-9][0-9]*') ||
+    bytes_max=$default_lag_bytes
+  primary=$(patroni_positions "$endpoint")
+  replica=$(patroni_positions "$1")
+  [ $((${primary% *} - ${replica% *})) -le "$bytes_max" ] || die "$3 is more than maximum_lag_on_failover behind."
+  [ ! -x "$bin/pg_isready" ] || postgres_accepts "$2" 2 >/dev/null || die "$3 accepts no connections at $2."
+)
+
+# Prints the name of the best candidate that can take over. $new_leader limits the choice to one.
+# A busy replica may need a moment, and Patroni needs a cycle to choose a synchronous standby.
+patroni_successor() (
+  wait_seconds=15
+  deadline=$(($(date +%s) + wait_seconds))
+  patroni_read || bin=/nonexistent
+  while true; do
+    candidates=$(patroni_candidates) || exit
+    verdicts=$(printf '%s\n' "$candidates" | grep . | while read -r _ _ url address name; do
+      [ "${new_leader:-$name}" = "$name" ] || continue
+      patroni_judge_candidate "$url" "$address" "$name" 2>&1 || continue
+      printf '%s\n' "successor=$name"
+      break
+    done)
+    printf '%s\n' "$verdicts" | value_of successor | grep . && exit
+    [ "$(date +%s)" -lt "$deadline" ] || break
+    sleep 1
+  done
+  barred='Tags can bar a replica, and synchronous mode allows only a synchronous standby.'
+  die "No replica${new_leader:+ named $new_leader} can take over, so the primary was left alone." \
+    "$(printf '%s\n' "${verdicts:-$barred}" | paste -sd ' ')"
+)
+
+patroni_check_candidate() (
+  [ "$kind" != witness ] || die "A witness has no database."
+  all=$(patroni_members)
+  rank=$(printf '%s\n' "$all" | while read -r rank _ _ _ name; do [ "$name" != "$member_name" ] || echo "$rank"; done)
+  case $rank in
+    0) die "This node is already the primary." ;;
+    3) die "Its tags bar this replica from taking over." ;;
+    '') fail_unknown "Patroni does not list the member $member_name." ;;
+  esac
+  patroni_candidates | cut -d ' ' -f 5- | grep -qxFe "$member_name" ||
+    die "In synchronous mode, only a synchronous standby can take over."
+)
+
+# Only a container has an excuse for not trying the successor's port.
+patroni_check_successor() {
+  patroni_leads || not_applicable
+  if [ "$installed_by" != container ]; then
+    patroni_needs_database
+    need_tools "$bin/pg_isready"
+  fi
+  patroni_successor
+}
+
+# HOST:PORT PERMANENT-SLOTS. Prints the logical slots that this replica keeps up to date. A former primary may still
+# have a stale slot of the same name. If the replica admits no query from here, Patroni's configuration is believed.
+postgres_carried_slots() (
+  query="select slot_name from pg_replication_slots s where slot_type = 'logical' and not temporary
+    and to_jsonb(s) ->> 'conflicting' is distinct from 'true' and to_jsonb(s) ->> 'wal_status' is distinct from 'lost'
+    and (slot_name = any (string_to_array('$2', ' ')) or to_jsonb(s) ->> 'synced' = 'true'
+      or exists (select from pg_stat_activity where backend_type like 'pg_failover_slots%'))"
+  postgres_ask_member "$1" superuser false "$query" 2>/dev/null ||
+    postgres_ask_member "$1" replication false "$query" 2>/dev/null ||
+    echo "$2" | tr ' ' '\n'
+)
+
+# The successor is chosen only at the switchover, so every candidate must have each slot.
+patroni_check_logical_slots() (
+  patroni_leads || not_applicable
+  patroni_needs_database
+  slots=$(postgres_rows "select slot_name::text from pg_replication_slots s
+    where slot_type = 'logical' and not temporary and to_jsonb(s) ->> 'wal_status' is distinct from 'lost'") || exit
+  [ -n "$slots" ] || exit 0
+  config=$(observe patroni_ask config)
+  permanent=$(printf '%s\n' "$config" | sed -En 's/^(permanent_(replication_)?)?slots\.([a-z0-9_]+)\.plugin=.*/\3/p' |
+    paste -sd ' ')
+  [ "$(printf '%s\n' "$config" | value_of postgresql.use_slots)" != false ] || permanent=''
+  lost=$(patroni_candidates | while read -r _ _ _ address _; do
+    printf '%s\n' "$slots" | grep -vxFe "$(postgres_carried_slots "$address" "$permanent")" || true
+  done | sort -u | paste -sd , | sed 's/,/, /g')
+  [ -z "$lost" ] ||
+    die "The new primary would lack these logical replication slots, so their consumers would miss changes: $lost."
+)
+
+# RANK. Another member leads, and those up to this rank follow it, directly or in a cascade.
+patroni_settled() (
+  [ "$(patroni_api -f --url "$endpoint/health" | json_flatten | value_of role)" = replica ] ||
+    die "This node is not a running replica."
+  all=$(patroni_members)
+  patroni_api -f -o /dev/null --url "$(echo "$all" | awk '$1 == 0 { print $3 }')/leader" ||
+    die "The cluster has no primary."
+  streaming=$(echo "$all" | while read -r _ _ url _; do patroni_followers "$url"; done)
+  printf '%s\n' "$all" | while read -r rank _ url _ name; do
+    [ "$rank" = 0 ] || [ "$rank" -gt "$1" ] ||
+      { printf '%s\n' "$streaming" | grep -qxFe "$name" && { [ "$rank" = 3 ] || patroni_in_sync "$url"; }; } ||
+      die "$name does not follow the new primary."
+  done
+)
+
+patroni_primary_name() { patroni_members | grep '^0 ' | cut -d ' ' -f 5-; }
+
+# PRIMARY CANDIDATE. patronictl exits with 0 when it is refused, and stops waiting before a slow switchover has ended.
+patroni_request_switchover() (
+  wait_seconds=120
+  result=$(patroni_ctl switchover --leader "$1" --candidate "$2" --force 2>&1) || true
+  printf '%s\n' "$result"
+  printf '%s\n' "$result" | grep -qi 'switched over to\|falling back to DCS\|status unknown' || exit
+  deadline=$(($(date +%s) + wait_seconds))
+  until patroni_primary_name | grep -qvxFe "$1"; do
+    [ "$(date +%s)" -lt "$deadline" ] || die "No other member has become the primary within $wait_seconds s."
+    sleep 1
+  done
+)
+
+# A delayed replica reconnects only when it has replayed what it has, so those that are no candidates get some time to
+# follow.
+patroni_switchover() (
+  follow_seconds=30
+  [ "$kind" != witness ] || exit 0
+  status=$(patroni_api -o /dev/null -w '%{http_code}' --url "$endpoint/leader")
+  [ "$status" = 200 ] || {
+    echo "This node is no longer the primary."
+    exit 0
+  }
+  postgres_checkpoint
+  primary=$(patroni_primary_name)
+  candidate=$(patroni_successor)
+  postgres_watch_stop patroni_request_switchover "$primary" "$candidate"
+  deadline=$(($(date +%s) + follow_seconds))
+  until patroni_settled 3 2>/dev/null || [ "$(date +%s)" -ge "$deadline" ]; do sleep 1; done
+)
