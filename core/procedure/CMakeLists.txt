@@ -15,6 +15,7 @@ quorate_library(NAME procedure
     Parameters.cpp
     Paths.cpp
     Plan.cpp
+    plan/ConcreteStep.cpp
     plan/Duties.cpp
     plan/HookSteps.cpp
     plan/ManualText.cpp
