@@ -56,6 +56,16 @@ rpm_obstacles() (
   done
 )
 
+# PENDING. dnf falls back on an earlier update if it cannot install the newest. This adds each fix that it skips so.
+dnf_with_later_fixes() (
+  newest=$(package_lines <"$pins/marks" | sed -En 's/ (ready|security)$//p' | rpm_newest)
+  printf '%s\n' "$newest" = "$1" | awk '
+    $0 == "=" { listed = 1; next }
+    !listed { newest[$1] = $2 ""; next }
+    { print }
+    sub(/^ready=/, "") && $2 != "-" && newest[$1] != $3 { print "blocked=" $1, $2, newest[$1], "security" }'
+)
+
 # PENDING. Prints it with corrected states. Neither dnf nor zypper tells a locked update from a blocked one.
 rpm_explain() (
   waiting=$(printf '%s\n' "$1" | sed -En 's/^(held|blocked)=//p')

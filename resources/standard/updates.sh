@@ -164,6 +164,7 @@ updates_pending() (
       name, (name in from) ? from[name] : "-", to[name], ((name, "security") in is) ? " security" : ""
       for (name in to) if (asks && ((name, "unclassified") in is) && ((name, "ready") in is)) print "unclassified=" name
     }' asks="${q_security_only-}" "$pins/installed" - | sort)
+  if [ -z "$only" ] && [ "$(package_manager)" = dnf ]; then pending=$(dnf_with_later_fixes "$pending"); fi
   if [ -z "$only" ] && [ "$(package_manager)" != apt ]; then rpm_explain "$pending"; else print_line "$pending"; fi
   [ ! -e "$pins/causes" ] || cat "$pins/causes"
 )

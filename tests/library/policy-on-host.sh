@@ -175,6 +175,18 @@ rpm_priorities() { # folder of the repositories
   said=$marks
 }
 
+# VERSION NAME… Indexes the repository "new", with an advisory for each of these packages.
+publish_fixes() {
+  fixed=$1
+  shift
+  createrepo_c -q new
+  for name; do
+    echo "<update type='security' status='stable' version='1'><id>FIX-$name</id><title>Fix</title><pkglist><collection>
+      <package name='$name' epoch='0' version='$fixed' release='1' arch='noarch'/></collection></pkglist></update>"
+  done | sed '1s/^/<updates>/; $s|$|</updates>|' >updateinfo.xml
+  modifyrepo_c updateinfo.xml new/repodata
+}
+
 # The function "lock NAME…" keeps packages at their versions. Each has a source of its own, like MariaDB's.
 rpm_locks() { # folder of the repositories
   for name in db-server db-backup runtime plugin needy fine; do add_rpm old "$name" 1.0; done
@@ -182,12 +194,7 @@ rpm_locks() { # folder of the repositories
   add_rpm new db-server 1.2 'Requires: runtime >= 1.1'
   add_rpm new plugin 1.1 'Requires: db-server >= 1.1'
   add_rpm new needy 1.1 'Requires: absent'
-  createrepo_c -q new
-  for name in runtime plugin needy fine; do
-    echo "<update type='security' status='stable' version='1'><id>FIX-$name</id><title>Fix</title><pkglist><collection>
-      <package name='$name' epoch='0' version='1.1' release='1' arch='noarch'/></collection></pkglist></update>"
-  done | sed '1s/^/<updates>/; $s|$|</updates>|' >updateinfo.xml
-  modifyrepo_c updateinfo.xml new/repodata
+  publish_fixes 1.1 runtime plugin needy fine
   packages=db-server companion_packages='db-*'
   for lock in $locks; do
     unlock
@@ -212,6 +219,25 @@ rpm_locks() { # folder of the repositories
 }
 
 test_dnf_priorities() { rpm_priorities /etc/yum.repos.d; }
+
+# The newest version of both cannot be installed, but only that of "late" is the fix.
+test_dnf_later_fix() {
+  for name in early late; do add_rpm old "$name" 1.0; done
+  add_rpm new early 1.2
+  add_rpm new early 1.3 'Requires: absent'
+  add_rpm new late 1.1
+  add_rpm new late 1.2 'Requires: absent'
+  publish_fixes 1.2 early late
+  use_rpms /etc/yum.repos.d 'new 99'
+  for q_security_only in '' yes; do
+    succeeds list_updates
+    equal "$(facts blocked)" 'blocked=late 1.0-1 1.2-1 security'
+    says '^cause=late .*absent' && says '^ready=early 1.0-1 1.2-1 security$'
+  done
+  plan
+  succeeds updates_install
+  equal "$(rpm -q early late | xargs)" 'early-1.2-1.noarch late-1.1-1.noarch'
+}
 
 test_dnf_locks() {
   locks='exclude_everywhere exclude_in_repository versionlock'
