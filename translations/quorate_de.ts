@@ -26500,10 +26500,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Planen Sie erneut, ohne eine Auswahl zu treffen</translation>
     </message>
     <message>
-        <source>These security fixes are held back: %1. Upgrade the product to install its own.</source>
-        <translation>Diese Sicherheitsupdates werden zurückgehalten: %1. Die des Produkts installieren Sie mit einem Upgrade.</translation>
-    </message>
-    <message>
         <source>These updates may be security fixes, but their repository does not say, so they stay pending: %1. Install all updates, or exclude these.</source>
         <translation>Diese Updates könnten Sicherheitsupdates sein, aber ihre Paketquelle gibt das nicht an. Sie stehen daher weiter aus: %1. Installieren Sie alle Updates, oder schließen Sie diese aus.</translation>
     </message>
@@ -27995,10 +27991,6 @@ Weitere Hilfe
         <translation>Die Clusterdaten durch eine Sicherung ersetzen</translation>
     </message>
     <message>
-        <source>The command or webhook of a monitor or of quoratectl has not accepted it. The log has the reason.</source>
-        <translation>Der Befehl oder Webhook eines Monitors oder von quoratectl hat ihn nicht angenommen. Der Grund steht im Protokoll.</translation>
-    </message>
-    <message>
         <source>Alerts were dropped</source>
         <translation>Alarme wurden verworfen</translation>
     </message>
@@ -28081,6 +28073,42 @@ Weitere Hilfe
     <message>
         <source>sudo asks for a password, and none was entered</source>
         <translation>sudo verlangt ein Passwort, und es wurde keines eingegeben</translation>
+    </message>
+    <message>
+        <source>Security fix blocked</source>
+        <translation>Sicherheitsupdate blockiert</translation>
+    </message>
+    <message>
+        <source>Finished, but not every security fix is installed</source>
+        <translation>Abgeschlossen, aber nicht alle Sicherheitsupdates sind installiert</translation>
+    </message>
+    <message>
+        <source>A command or webhook has not accepted it yet. If an attempt has failed, the log has the reason.</source>
+        <translation>Ein Befehl oder Webhook hat ihn noch nicht angenommen. Ist ein Versuch fehlgeschlagen, steht der Grund im Protokoll.</translation>
+    </message>
+    <message>
+        <source>A monitor has stopped working</source>
+        <translation>Ein Monitor arbeitet nicht mehr</translation>
+    </message>
+    <message>
+        <source>Its command or webhook gets no alerts. Start quoratectl monitor again.</source>
+        <translation>Sein Befehl oder Webhook erhält keine Alarme. Starten Sie quoratectl monitor erneut.</translation>
+    </message>
+    <message>
+        <source>Alerts may have been lost</source>
+        <translation>Möglicherweise sind Alarme verloren gegangen</translation>
+    </message>
+    <message>
+        <source>The stored outbox was damaged. Problems that persist are reported again. Close earlier incidents by hand.</source>
+        <translation>Der gespeicherte Alarm-Ausgang war beschädigt. Fortbestehende Probleme werden erneut gemeldet. Schließen Sie frühere Vorfälle von Hand.</translation>
+    </message>
+    <message>
+        <source>The keychain is locked or lacks a secret (&quot;%1&quot;), and Quorate cannot prompt for it</source>
+        <translation>Der Schlüsselbund ist gesperrt oder ihm fehlt ein Geheimnis („%1“), und Quorate kann nicht danach fragen</translation>
+    </message>
+    <message>
+        <source>These security fixes are held back: %1. Each is held, pinned or excluded, or needs an upgrade of the product.</source>
+        <translation>Diese Sicherheitsupdates werden zurückgehalten: %1. Jedes ist gesperrt, per Pinning festgelegt oder ausgeschlossen, oder es erfordert ein Upgrade des Produkts.</translation>
     </message>
 </context>
 <context>

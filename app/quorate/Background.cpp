@@ -46,8 +46,7 @@ Background::Background(ui::MainWindow& window, const ui::UiContext& context)
     connect(&context.attention, &service::Attention::arose, this, [this](const auto& need) {
         if (m_context.alerts == nullptr) {
             tell(need);
-        } else if (!service::isUndoneWork(need)
-                   && (!service::isAlert(need) || service::alertDelay(need) > Millis(0))
+        } else if ((!service::isAlert(need) || service::alertDelay(need) > Millis(0))
                    && m_context.alerts->settings().notification) {
             tell(need); // alerts arrive through `wanted`, once each and when they are due
         }

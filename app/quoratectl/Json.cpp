@@ -270,6 +270,7 @@ QJsonObject summaryOf(const run::RunSummary& view)
                     {QStringLiteral("endedAt"), timeOrNull(view.endedAt)},
                     {QStringLiteral("planHash"), view.planHash},
                     {QStringLiteral("versionUnverified"), view.isUnverified},
+                    {QStringLiteral("securityFixBlocked"), view.hasBlockedFix},
                     {QStringLiteral("sentence"), view.sentence.english()},
                     {QStringLiteral("attention"), attentionJson(view.attention)}};
     if (view.scheduledFor) {

@@ -5,10 +5,10 @@
 #include "app/quoratectl/UndoneWork.h"
 #include "core/service/alert/Alerts.h"
 #include "core/service/alert/Webhook.h"
+#include "core/service/plan/UpdateNotices.h"
 
 #include <QCoreApplication>
 #include <QTimer>
-#include <QUuid>
 
 namespace quorate::ctl {
 namespace {
@@ -79,11 +79,8 @@ public:
     {
         m_run = now;
         alerts(now->waitsUntil && !before).announce(before, now);
-        const bool hasJustSucceeded =
-            now->phase == run::RunPhase::Succeeded && (!before || before->phase != now->phase);
-        if (const auto need =
-                hasJustSucceeded ? undoneByResumedPatch(m_session, *now) : std::nullopt) {
-            printError(need->text);
+        const auto need = undoneByRun(m_session.arguments(), *now);
+        if (need && !(before && before->hasBlockedFix)) {
             alerts().raise(*need);
         }
     }
@@ -92,13 +89,14 @@ public:
     Async<bool> conclude(int code, const std::optional<Error>& error)
     {
         // Updates that only may be security fixes are not known to be undone work.
-        if (code == kDone || (error && error->code == u"updates-unclassified")) {
+        if (code == kDone || (error && error->code == service::kUnclassified)) {
             for (const QString& id : doneWorkOf(m_session)) {
                 alerts().resolve(id);
             }
             return alerts().delivered();
         }
-        const bool hasRunAlerted = !error && m_run && m_run->phase != run::RunPhase::Succeeded;
+        const bool hasRunAlerted =
+            m_run && (m_run->hasBlockedFix || (!error && m_run->phase != run::RunPhase::Succeeded));
         const auto need = hasRunAlerted ? std::nullopt : undoneWorkOf(m_session, error);
         if (!need) {
             return ready<bool>(true);
@@ -152,8 +150,7 @@ void alertWithoutStore(const Arguments& arguments, const Error& error)
         return;
     }
     const auto clock = std::make_shared<const SystemClock>();
-    service::Alert alert{.need = undoneWork(arguments, error),
-                         .key = QUuid::createUuid().toString(QUuid::Id128)};
+    service::Alert alert{.need = undoneWork(arguments, error), .key = service::uniqueAlertId()};
     alert.need.id = service::undoneWorkId({}, arguments.command());
     alert.need.since = clock->now();
     service::Courier courier(clock);
@@ -171,6 +168,18 @@ void endAfterAlerts(Session& session, int code)
     if (session.arguments().has("--now")) {
         QTimer::singleShot(kHurriedAlert, &session, [&session, code] { session.end(code); });
     }
+}
+
+void endAfterRun(Session& session, const run::RunView& run, int code)
+{
+    if (!run.hasBlockedFix || session.arguments().command() != u"patch") {
+        endAfterAlerts(session, code);
+        return;
+    }
+    deliver(session.services().runAlerts().delivered(), &session,
+            [&session, error = service::blockedFixError(run.cause)](const Result<bool>&) {
+                session.endWith(error);
+            });
 }
 
 Commands alertCommands()

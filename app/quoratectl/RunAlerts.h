@@ -14,6 +14,8 @@ void announceRuns(Session& session);
 void alertWithoutStore(const Arguments& arguments, const Error& error);
 /// Ends the session once those alerts have been sent.
 void endAfterAlerts(Session& session, int code);
+/// The same for a command that has followed a run. `patch` fails if a security fix is blocked.
+void endAfterRun(Session& session, const run::RunView& run, int code);
 [[nodiscard]] Commands alertCommands();
 
 } // namespace quorate::ctl

@@ -79,10 +79,6 @@ std::vector<QByteArray> Session::acceptedFingerprints() const
 
 void Session::end(int code)
 {
-    if (const auto undone = std::exchange(m_undone, std::nullopt); undone && code == kDone) {
-        endWith(*undone);
-        return;
-    }
     if (std::exchange(m_ended, true)) {
         return;
     }

@@ -57,8 +57,6 @@ public:
     /// `end` calls it with the error of `endWith`, and exits once it has resolved.
     using LastStep = std::function<Async<bool>(int code, const std::optional<Error>& error)>;
     void setLastStep(LastStep step) { m_lastStep = std::move(step); }
-    /// The command leaves work undone, so it ends with this error instead of a success.
-    void noteUndone(std::optional<Error> error) { m_undone = std::move(error); }
     void end(int code);
     /// Prints the error (as JSON with --json) and ends the session.
     void endWith(const Error& error);
@@ -97,7 +95,6 @@ private:
     Progress m_progress{m_arguments.json()};
     LastStep m_lastStep;
     std::optional<Error> m_error;
-    std::optional<Error> m_undone;
     bool m_hasDoubt = false;
     bool m_ended = false;
 };

@@ -106,22 +106,19 @@ std::optional<service::Need> undoneWorkOf(Session& session, const std::optional<
     return need;
 }
 
-std::optional<service::Need> undoneByResumedPatch(Session& session, const run::RunView& finished)
+std::optional<service::Need> undoneByRun(const Arguments& arguments, const run::RunView& run)
 {
-    if (!session.arguments().command().startsWith(u"run ")) {
+    const QString patch = QStringLiteral("patch");
+    const bool isReported = arguments.command().startsWith(u"run ")
+                            || (arguments.command() == patch && isUnattendedWork(arguments));
+    if (!run.hasBlockedFix || !isReported) {
         return std::nullopt;
     }
-    const auto plan = session.services().runs().planOf(finished.id);
-    const auto blocked = plan ? service::blockedFixError(plan->warnings) : std::nullopt;
-    if (!blocked) {
-        return std::nullopt;
-    }
-    const QString command = QStringLiteral("patch");
-    return service::Need{.id = service::undoneWorkId(finished.cluster.id.value, command),
-                         .cluster = finished.cluster.id,
-                         .clusterName = finished.cluster.name,
-                         .title = undoneTitle(command),
-                         .text = Text::sentences({describe(*blocked)})};
+    return service::Need{.id = service::undoneWorkId(run.cluster.id.value, patch),
+                         .cluster = run.cluster.id,
+                         .clusterName = run.cluster.name,
+                         .title = undoneTitle(patch),
+                         .text = Text::sentences({describe(service::blockedFixError(run.cause))})};
 }
 
 QStringList doneWorkOf(Session& session)

@@ -15,9 +15,9 @@ namespace quorate::ctl {
 /// The same with them, or nullopt if the cause is a mistake in the arguments.
 [[nodiscard]] std::optional<service::Need> undoneWorkOf(Session& session,
                                                         const std::optional<Error>& error);
-/// The blocked security fix of a patch that a `run` command has finished.
-[[nodiscard]] std::optional<service::Need> undoneByResumedPatch(Session& session,
-                                                                const run::RunView& finished);
+/// The blocked security fix of a run that `patch --yes` or a `run` command has finished.
+[[nodiscard]] std::optional<service::Need> undoneByRun(const Arguments& arguments,
+                                                       const run::RunView& run);
 /// The IDs of the needs that a good run of the command ends.
 [[nodiscard]] QStringList doneWorkOf(Session& session);
 

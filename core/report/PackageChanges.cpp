@@ -61,7 +61,7 @@ PackageChanges packageChanges(const run::RunView& view, const procedure::Plan& p
     }
     for (const procedure::PlanWarning& notice : plan.warnings) {
         if (notice.id == u"updates-blocked" || notice.id == u"updates-held"
-            || notice.id == u"security-fix-blocked") {
+            || notice.id == procedure::kSecurityFixBlocked) {
             all.notes.append(notice.text.english());
         }
     }

@@ -64,8 +64,8 @@ doc::Banner resultBanner(const run::RunView& view, const procedure::Plan& plan,
         const auto tellsIt = [&moment](const doc::Fact& remark) {
             return remark.value.contains(moment.text);
         };
-        if (!view.cause.isEmpty() && moment.kind == u"attention" && !moment.isCause
-            && std::ranges::none_of(banner.remarks, tellsIt)) {
+        if (!view.cause.isEmpty() && !view.hasBlockedFix && moment.kind == u"attention"
+            && !moment.isCause && std::ranges::none_of(banner.remarks, tellsIt)) {
             banner.remarks.push_back({u"Another stop"_qs, moment.text});
         }
     }

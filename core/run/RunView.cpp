@@ -150,7 +150,7 @@ bool RunSummary::hasRepaired(const ObligationView& task) const
 
 bool RunSummary::isDoubtful() const
 {
-    return !rolledBackBy.value.isEmpty()
+    return hasBlockedFix || !rolledBackBy.value.isEmpty()
            || (phase == RunPhase::Succeeded && (isUnverified || !quorumNotice.isEmpty()));
 }
 
@@ -160,6 +160,9 @@ Text RunSummary::result() const
         return !attention ? Text::tr("Scheduled for %1").arg(startTimeText(*scheduledFor))
                : attention->code == u"start-missed" ? Text::tr("Start missed")
                                                     : displayName(RunPhase::Ready);
+    }
+    if (hasBlockedFix && rolledBackBy.value.isEmpty()) {
+        return Text::tr("Security fix blocked");
     }
     return isDamaged                                      ? Text::tr("Damaged")
            : isHandedOver                                 ? Text::tr("Handed over")

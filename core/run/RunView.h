@@ -198,20 +198,21 @@ struct RunSummary {
     std::optional<NodeId> nodeOut; ///< the node that the run has taken out of service
     std::vector<ObligationView> obligations;
     std::optional<Attention> attention;
-    Text sentence;             ///< what is going on, one sentence
-    bool isDamaged = false;    ///< ended, with an unreadable journal; `sentence` says why
-    Text quorumNotice{};       ///< see quorumNoticeOf
-    bool isUnverified = false; ///< the nodes report no version
-    RunId rollsBack{};         ///< as in the plan
-    RunId rolledBackBy{};      ///< the newest run that set out to revert this one; not stored
-    bool isRolledBack = false; ///< and that run has succeeded
-    QStringList repairs{};     ///< as in the plan
+    Text sentence;              ///< what is going on, one sentence
+    bool isDamaged = false;     ///< ended, with an unreadable journal; `sentence` says why
+    Text quorumNotice{};        ///< see quorumNoticeOf
+    bool isUnverified = false;  ///< the nodes report no version
+    bool hasBlockedFix = false; ///< it succeeded, but could not install a security fix
+    RunId rollsBack{};          ///< as in the plan
+    RunId rolledBackBy{};       ///< the newest run that set out to revert this one; not stored
+    bool isRolledBack = false;  ///< and that run has succeeded
+    QStringList repairs{};      ///< as in the plan
     /// Set until a scheduled run begins or ends, even while it is paused. It holds nothing yet.
     std::optional<TimePoint> scheduledFor{};
     bool isHandedOver = false; ///< and not yet taken over
     /// Succeeded, and `repairs` names this cleanup task of an earlier run.
     [[nodiscard]] bool hasRepaired(const ObligationView& task) const;
-    /// Succeeded, but its version was not verified, or quorum may have been lost on the way.
+    /// Succeeded, but its version was not verified, a fix is blocked, or quorum may have been lost.
     [[nodiscard]] bool isDoubtful() const;
     [[nodiscard]] Text result() const; ///< the phase in words, with what qualifies it
     bool operator==(const RunSummary&) const = default;
@@ -237,7 +238,7 @@ struct RunView : RunSummary {
     bool isEnding = false; ///< paused while it was being cancelled
     bool isNodeOverdue =
         false;    ///< `nodeOut` has been down since a stop, so its outage is not planned
-    Text cause{}; ///< the failure after which a person ended the run
+    Text cause{}; ///< the failure after which a person ended the run, or the blocked fixes
     // With `window` and `packagePath`, the choices from which the plan was made.
     ProcedureId method{};
     std::map<QString, QString> parameters{};

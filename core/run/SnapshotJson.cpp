@@ -468,6 +468,9 @@ QJsonObject summaryToJson(const RunSummary& summary)
     out.put("sentence", summary.sentence);
     out.put("quorumNotice", summary.quorumNotice);
     out.put("unverified", summary.isUnverified);
+    if (summary.hasBlockedFix) {
+        out.put("blockedFix", true);
+    }
     if (!summary.rollsBack.value.isEmpty()) {
         out.put("rollsBack", summary.rollsBack.value);
     }
@@ -505,6 +508,7 @@ Result<RunSummary> summaryFromJson(const QJsonObject& object)
     summary.quorumNotice = textIn(in, "quorumNotice");
     // Required, so that a summary without it is computed again from its journal.
     summary.isUnverified = in.boolean("unverified");
+    summary.hasBlockedFix = object[u"blockedFix"].toBool();
     summary.rollsBack = RunId{in.stringOr("rollsBack", {})};
     summary.repairs = in.strings("repairs");
     summary.startedAt = in.optionalTime("startedAt");

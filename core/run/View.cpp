@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/plan/Notices.h"
+#include "core/procedure/plan/PlannedUpdates.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Progress.h"
 #include "core/run/detail/Spans.h"
@@ -319,6 +320,40 @@ Text scheduleText(const RunState& state, const RunView& view)
                            : Text::tr("Repeating the checks before the start");
 }
 
+void addReservations(const procedure::Plan& plan, const RunState& state, RunView& view)
+{
+    view.cause = state.phase == RunPhase::TakenOver ? Text() : state.cause;
+    view.isUnverified = detail::isVersionUnverified(plan);
+    if (const Text fixes = procedure::blockedFixesIn(plan.warnings);
+        state.phase == RunPhase::Succeeded && !fixes.isEmpty()) {
+        view.hasBlockedFix = true;
+        view.cause = fixes;
+    }
+}
+
+Text successText(const procedure::Plan& plan, const RunState& state, const RunView& view)
+{
+    if (view.hasBlockedFix) {
+        return Text::tr("Finished, but not every security fix is installed");
+    }
+    if (detail::isVersionUnverified(plan)) {
+        return Text::tr("Finished, but the upgrade to %1 is not verified: the nodes do not "
+                        "report a version")
+            .arg(plan.targetVersion.toString());
+    }
+    if (!isUpgraded(plan, state)) {
+        return Text::join({Text::tr("Finished"), afterRestore(plan)}, ". ");
+    }
+    if (plan.purpose == procedure::Purpose::Rollback) {
+        return Text::tr("Finished: rolled back to %1").arg(targetsText(plan));
+    }
+    return (plan.isDowngrade() ? Text::tr("Finished: %n nodes downgraded to %1",
+                                          "Finished: %n node downgraded to %1", plan.order.size())
+                               : Text::tr("Finished: %n nodes upgraded to %1",
+                                          "Finished: %n node upgraded to %1", plan.order.size()))
+        .arg(targetsText(plan));
+}
+
 Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
 {
     const PlanStep* step = state.current >= 0 ? &stepAt(plan, state.current) : nullptr;
@@ -361,24 +396,7 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
             ". ");
     case RunPhase::Paused: return view.attention ? view.attention->title : phase;
     case RunPhase::Cancelling: return Text::join({phase, at}, ". ");
-    case RunPhase::Succeeded:
-        if (detail::isVersionUnverified(plan)) {
-            return Text::tr("Finished, but the upgrade to %1 is not verified: the nodes do not "
-                            "report a version")
-                .arg(plan.targetVersion.toString());
-        }
-        if (!isUpgraded(plan, state)) {
-            return Text::join({Text::tr("Finished"), afterRestore(plan)}, ". ");
-        }
-        if (plan.purpose == procedure::Purpose::Rollback) {
-            return Text::tr("Finished: rolled back to %1").arg(targetsText(plan));
-        }
-        return (plan.isDowngrade()
-                    ? Text::tr("Finished: %n nodes downgraded to %1",
-                               "Finished: %n node downgraded to %1", plan.order.size())
-                    : Text::tr("Finished: %n nodes upgraded to %1",
-                               "Finished: %n node upgraded to %1", plan.order.size()))
-            .arg(targetsText(plan));
+    case RunPhase::Succeeded: return successText(plan, state, view);
     case RunPhase::Failed: return Text::join({endOf(plan, state), leftBehind(plan, state)}, ". ");
     case RunPhase::TakenOver: return state.cause;
     case RunPhase::Cancelled: // a colleague may have discarded it
@@ -494,8 +512,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
         plan.purpose == procedure::Purpose::Maintenance && plan.installs() && !plan.isDowngrade();
     view.undo = plan.undo;
     addChoices(plan, view);
-    view.cause = state.phase == RunPhase::TakenOver ? Text() : state.cause;
-    view.isUnverified = detail::isVersionUnverified(plan);
+    addReservations(plan, state, view);
     view.nodeOut = stillOut(state);
     view.isNodeOverdue = state.isNodeOverdue;
     view.obligations = state.obligations;

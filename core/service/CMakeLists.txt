@@ -24,6 +24,7 @@ quorate_library(NAME service
     alert/CertificateNeeds.cpp
     alert/Courier.cpp
     alert/Dispatcher.cpp
+    alert/DueAlerts.cpp
     alert/Metrics.cpp
     alert/NodeNeeds.cpp
     alert/Outage.cpp
@@ -110,6 +111,7 @@ quorate_library(NAME service
     connection/ClusterServiceImpl.h
     connection/ConfirmedVoters.cpp
     connection/HistoryKeeper.cpp
+    connection/MissingSecrets.cpp
     connection/NodeChanges.cpp
     connection/NodePolls.cpp
     connection/NodePolls.h

@@ -15,10 +15,16 @@ using platform::Registration;
 
 Error nobodyToAsk(const Prompt& prompt)
 {
-    return makeError(
-        ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
-        Text::tr("Signing in to %1 requires input (\"%2\"), but Quorate cannot prompt for it")
-            .arg(prompt.host, prompt.text.english().simplified()));
+    const QString question = prompt.text.english().simplified();
+    // A prompt without a host is for a secret setting. A locked keychain may call that absent.
+    const Text message =
+        prompt.host.isEmpty()
+            ? Text::tr("The keychain is locked or lacks a secret (\"%1\"), and Quorate cannot "
+                       "prompt for it")
+                  .arg(question)
+            : Text::tr("Signing in to %1 requires input (\"%2\"), but Quorate cannot prompt for it")
+                  .arg(prompt.host, question);
+    return makeError(ErrorKind::Unauthorized, QStringLiteral("prompt-declined"), message);
 }
 
 /// Only a file from a newer version can name an unknown platform.

@@ -18,6 +18,7 @@
 #include "core/service/certificate/SigningRequests.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/Systems.h"
+#include "core/service/plan/UpdateQueries.h"
 #include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/run/ReportGlue.h"
 #include "core/service/run/RunServiceImpl.h"
@@ -250,7 +251,9 @@ Timeline& Services::timeline()
 UpdateWatch& Services::updates()
 {
     if (!m_parts->updates) {
-        m_parts->updates = std::make_unique<UpdateWatch>(clusters(), upgrades(), runs(), clock());
+        m_parts->updates =
+            std::make_unique<UpdateWatch>(clusters(), upgrades(), runs(), clock(),
+                                          std::bind_front(indexRefreshMark, std::ref(store())));
         QObject::connect(m_parts->updates.get(), &UpdateWatch::changed, &attention(),
                          &Attention::look);
     }

@@ -266,7 +266,7 @@ private:
                           .arg(view.id.value));
             }
         }
-        endAfterAlerts(m_session, code);
+        endAfterRun(m_session, view, code);
     }
 
     void onInterrupt()
@@ -374,6 +374,9 @@ Text headlineOf(const run::RunView& view)
 
 void printStop(Session& session, const run::RunView& view)
 {
+    if (view.hasBlockedFix && session.arguments().command() != u"patch") { // its error names them
+        print(view.cause);
+    }
     if (!view.attention) {
         return;
     }

@@ -51,7 +51,7 @@ Result<void> reviewSystem(Session& session, const systems::Definition& definitio
     if (session.arguments().has("--accept-system")) {
         return all.accept(definition);
     }
-    return fail(ErrorKind::Precondition, QStringLiteral("system-not-accepted"),
+    return fail(ErrorKind::Precondition, service::kSystemNotAccepted,
                 Text::tr("The definition of %1 is new or has changed, so nothing was run")
                     .arg(definition.id),
                 Text::tr("Review the commands above, then try again with --accept-system"));

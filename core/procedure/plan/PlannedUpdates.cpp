@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/plan/PlannedUpdates.h"
 
+#include <algorithm>
+
 namespace quorate::procedure {
 
 bool takesUpdates(const std::optional<Act>& act)
@@ -26,6 +28,12 @@ void pinUpdates(HostProfiles& hosts, const UpdatesByNode& updates)
     for (const auto& [node, own] : updates) {
         hosts[node].variables[kPlannedUpdates] = updateLines(own);
     }
+}
+
+Text blockedFixesIn(const std::vector<PlanWarning>& notices)
+{
+    const auto found = std::ranges::find(notices, kSecurityFixBlocked, &PlanWarning::id);
+    return found == notices.end() ? Text() : found->text;
 }
 
 } // namespace quorate::procedure

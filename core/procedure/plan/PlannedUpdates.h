@@ -12,4 +12,9 @@ namespace quorate::procedure {
 /// Makes a plan for these hosts list exactly these updates.
 void pinUpdates(HostProfiles& hosts, const UpdatesByNode& updates);
 
+/// The notice about security fixes that a patch cannot install, although nobody holds them back.
+inline constexpr QLatin1String kSecurityFixBlocked("security-fix-blocked");
+/// The text of that notice; empty if there is none.
+[[nodiscard]] Text blockedFixesIn(const std::vector<PlanWarning>& notices);
+
 } // namespace quorate::procedure

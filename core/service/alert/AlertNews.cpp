@@ -43,8 +43,8 @@ bool isAlert(const Need& need)
     case Need::Kind::Updates:
     case Need::Kind::Access:
     case Need::Kind::Pool: return true;
-    case Need::Kind::Obligation:
-    case Need::Kind::Other: break;
+    case Need::Kind::Other: return isUndoneWork(need);
+    case Need::Kind::Obligation: break;
     }
     return false;
 }
@@ -59,7 +59,7 @@ Millis alertDelay(const Need& need)
 bool hasEnd(const Need& need)
 {
     return !need.id.isEmpty() && need.kind != Need::Kind::RunStarted
-           && need.kind != Need::Kind::RunEnded && (isAlert(need) || isUndoneWork(need));
+           && need.kind != Need::Kind::RunEnded && isAlert(need);
 }
 
 QString undoneWorkId(const QString& cluster, const QString& command)

@@ -28,8 +28,6 @@ constexpr Millis kRetriesAwaited = Seconds(25);
 /// Longer than one attempt may take.
 constexpr Millis kDeliveryAwaited = Seconds(65);
 
-QString uniqueAlertId() { return QUuid::createUuid().toString(QUuid::Id128); }
-
 AlertSettings withWebhook(AlertSettings settings, const WebhookSecrets& webhook)
 {
     settings.webhook = webhook.address;
@@ -71,6 +69,8 @@ Need deliveryNeed(const char* id, const Text& title, const Text& text)
 }
 
 } // namespace
+
+QString uniqueAlertId() { return QUuid::createUuid().toString(QUuid::Id128); }
 
 Result<void> checkAlertSettings(const AlertSettings& settings)
 {
@@ -212,24 +212,21 @@ void Alerts::look() { followUp({}); }
 
 void Alerts::followUp(const Dispatcher::IsOver& isOver)
 {
-    const TimePoint now = m_clock->now();
     const std::vector<Need> present = m_attention->needs();
-    std::vector<Need> due;
-    std::ranges::copy_if(present, std::back_inserter(due), [&](const Need& need) {
-        const Millis delay = alertDelay(need);
-        if (delay == Millis(0)) {
-            return isAlert(need);
-        }
-        // Nobody could answer while the computer slept.
-        return (!m_isProduction || m_isProduction(need.cluster))
-               && now - std::max(need.since.value_or(now), m_clock->awakeSince()) >= delay;
-    });
+    const std::vector<Need> due = m_due.among(present, *m_clock);
+    QStringList events;
+    std::ranges::transform(present, std::back_inserter(events), eventOf);
+    std::ranges::transform(due, std::back_inserter(events), eventOf);
+    // A need's wording may change with every poll, which is no reason to read the store.
+    if (std::exchange(m_observed, events) == events && !isOver) {
+        return;
+    }
     dispatch([&] { m_dispatcher.observe(present, due, isOver); });
 }
 
 void Alerts::alertOnAccessTo(std::function<bool(const ClusterId&)> isProduction)
 {
-    m_isProduction = std::move(isProduction);
+    m_due.limitAccessTo(std::move(isProduction));
 }
 
 AlertSettings Alerts::settings() const
@@ -390,28 +387,31 @@ std::vector<Need> Alerts::ownNeeds() const
     const DeliveryState state = m_dispatcher.state();
     if (state.isFailing) {
         const Text cause = m_lastFailure.isEmpty()
-                               ? Text::tr("The command or webhook of a monitor or of quoratectl "
-                                          "has not accepted it. The log has the reason.")
+                               ? Text::tr("A command or webhook has not accepted it yet. If an "
+                                          "attempt has failed, the log has the reason.")
                                : m_lastFailure;
         needs.push_back(
             deliveryNeed("alert-not-sent", Text::tr("An alert could not be sent"), cause));
     } else if (m_keychainProblem) {
         needs.push_back(*m_keychainProblem);
     }
+    if (state.unservedSince) {
+        Need& need = needs.emplace_back(deliveryNeed(
+            "alert-unserved", Text::tr("A monitor has stopped working"),
+            Text::tr("Its command or webhook gets no alerts. Start quoratectl monitor again.")));
+        need.since = state.unservedSince;
+    }
     if (state.hasJustDropped) {
         needs.push_back(deliveryNeed("alert-dropped", Text::tr("Alerts were dropped"),
                                      Text::tr("They could not be delivered. The log names them.")));
     }
-    // The latest refusal of each command has an ID of its own, so that showing it is no sign that
-    // this process sees its cause.
+    // Only the latest refusal of each command is shown.
     for (const OutboxAlert& alert : m_dispatcher.outbox().alerts) {
         if (!alert.isOpen() || !isUndoneWork(alert.need)) {
             continue;
         }
-        Need shown = alert.need;
-        shown.id += QLatin1String("/shown");
-        std::erase_if(needs, [&shown](const Need& need) { return need.id == shown.id; });
-        needs.push_back(shown);
+        std::erase_if(needs, [&alert](const Need& need) { return need.id == alert.need.id; });
+        needs.push_back(alert.need);
     }
     return needs;
 }

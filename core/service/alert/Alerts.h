@@ -4,6 +4,7 @@
 #include "core/service/alert/AlertSettings.h"
 #include "core/service/alert/Courier.h"
 #include "core/service/alert/Dispatcher.h"
+#include "core/service/alert/DueAlerts.h"
 #include "core/service/alert/StoredWebhook.h"
 #include "core/store/SharedSetting.h"
 
@@ -90,7 +91,9 @@ private:
     store::SharedSetting m_place;
     Dispatcher m_dispatcher;
     Courier m_courier;
-    std::function<bool(const ClusterId&)> m_isProduction;
+    DueAlerts m_due;
+    /// The present and the due events that the dispatcher has been given.
+    std::optional<QStringList> m_observed;
     std::vector<Waiter> m_waiters;
     bool m_reportsResolved = false;
     bool m_reportsUpdates = false;
@@ -98,6 +101,8 @@ private:
     Text m_lastFailure;        ///< of this process's attempts, while delivery is failing
     std::vector<Need> m_shown; ///< the last result of `ownNeeds` that the Attention was told of
 };
+
+[[nodiscard]] QString uniqueAlertId();
 
 /// Validation errors "bad-command", "bad-webhook" and "bad-routing-key".
 [[nodiscard]] Result<void> checkAlertSettings(const AlertSettings& settings);

@@ -11,6 +11,7 @@
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/LostSight.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/service/cluster/Systems.h"
 #include "core/service/team/OtherRuns.h"
 
 #include <algorithm>
@@ -82,8 +83,7 @@ Text sshObstacle(const ClusterStatus& status)
     if (!factsOf(status.identity.platform).usesSsh) {
         return {};
     }
-    if (status.connectionError
-        && status.connectionError->code == QLatin1String("system-not-accepted")) {
+    if (status.connectionError && status.connectionError->code == kSystemNotAccepted) {
         return Text::tr("System definition not accepted");
     }
     const QString code = status.connectionError.value_or(Error{}).code;
@@ -123,6 +123,10 @@ public:
         need.id = need.cluster.value + QLatin1Char('/') + key;
         need.title = title;
         need.text = Text::sentences({text});
+        if (kind
+            == Need::Kind::Access) { // a prompt or the keychain may have waited before it failed
+            need.since = m_status.unseenSince;
+        }
         return list.emplace_back(std::move(need));
     }
     void addStopped(const run::RunView& view)
@@ -253,10 +257,7 @@ public:
                    && std::ranges::none_of(m_status.snapshot->nodes, &NodeRecord::cannotBeAsked)
                    && m_status.assessment.state != quorum::ClusterState::Lost // has its own need
                    && countsAsProduction(m_status.identity.environment)) {
-            std::optional<TimePoint> heard;
-            for (const NodeRecord& node : m_status.snapshot->nodes) {
-                heard = node.last ? std::max(heard, std::optional(node.heardAt())) : heard;
-            }
+            const std::optional<TimePoint> heard = lastHeard(*m_status.snapshot);
             const TimePoint askedSince = std::max(heard.value_or(TimePoint{}), clock.awakeSince());
             if (clock.now() - askedSince > kSilenceMax) {
                 Need& need =

@@ -19,7 +19,7 @@ constexpr Millis kResolvedAfter = Seconds(15);
 constexpr Millis kViewLagMax = Seconds(30);
 /// A watcher and the command that drives a run notice its stop within this time of each other.
 constexpr Millis kSameStopMax = Seconds(60);
-constexpr Millis kBusyBeat = Seconds(15); ///< while others rely on its attempts, or on what it sees
+constexpr Millis kBusyBeat = Seconds(15); ///< while others rely on its channels, or on what it sees
 constexpr Millis kIdleBeat = Seconds(60);
 constexpr Millis kDropNoticeInterval = std::chrono::hours(1);
 /// The text must fit into an environment variable and a chat message.
@@ -48,6 +48,9 @@ bool isSeenByAnyone(const Outbox& outbox, const OutboxAlert& alert, TimePoint no
     return std::ranges::any_of(alert.witnesses,
                                [&](const QString& id) { return outbox.isWorking(id, now); });
 }
+
+/// A watcher lists undone work only because the outbox has it.
+bool isSeenByWatchers(const Need& need) { return !isUndoneWork(need); }
 
 bool isToldAtAll(const OutboxAlert& alert)
 {
@@ -83,6 +86,7 @@ void Dispatcher::update(const Change& change)
         m_events.clear();
         enroll(outbox, now);
         change(outbox, now);
+        noteDamage(outbox, now);
         dropped = outbox.prune(now);
         noteDropped(outbox, now);
         attempts = claim(outbox, now);
@@ -121,7 +125,8 @@ void Dispatcher::enroll(Outbox& outbox, TimePoint now) const
     }
     AlertSender self = m_self;
     self.beatAt = now;
-    const Millis interval = m_sending.empty() && m_witnessed.empty() ? kIdleBeat : kBusyBeat;
+    const bool isReliedOn = !m_self.channels.empty() || !m_sending.empty() || !m_witnessed.empty();
+    const Millis interval = isReliedOn ? kBusyBeat : kIdleBeat;
     if (const auto stored = outbox.senders.find(m_id);
         stored != outbox.senders.end() && now - stored->second.beatAt < interval) {
         self.beatAt = stored->second.beatAt;
@@ -233,14 +238,20 @@ void Dispatcher::observe(const std::vector<Need>& present, const std::vector<Nee
                          const IsOver& isOver)
 {
     std::set<QString> subjects;
-    std::ranges::transform(present, std::inserter(subjects, subjects.end()), subjectOfNeed);
+    for (const Need& need : present) {
+        if (isSeenByWatchers(need)) {
+            subjects.insert(subjectOfNeed(need));
+        }
+    }
     update([&](Outbox& outbox, TimePoint now) {
         holdWhatOthersResolved(outbox, now);
         std::erase_if(m_heldUntil, [&](const auto& held) {
             return now >= held.second || !subjects.contains(held.first);
         });
         for (const Need& need : due) {
-            enter(outbox, need, now);
+            if (isSeenByWatchers(need)) {
+                enter(outbox, need, now);
+            }
         }
         witness(outbox, subjects, now);
         if (isOver) {
@@ -310,6 +321,21 @@ void Dispatcher::leave()
             return m_self.isWatcher && each.second.hasLeft && each.first != m_id;
         });
     });
+}
+
+void Dispatcher::noteDamage(Outbox& outbox, TimePoint now)
+{
+    if (!std::exchange(outbox.isDamaged, false)) {
+        return;
+    }
+    ++outbox.dropped.total;
+    outbox.dropped.lastAt = now;
+    add(outbox,
+        {.id = kDroppedAlertsId,
+         .title = Text::tr("Alerts may have been lost"),
+         .text = Text::tr("The stored outbox was damaged. Problems that persist are reported "
+                          "again. Close earlier incidents by hand.")},
+        now);
 }
 
 /// One notice at a time, unless a channel that keeps failing holds it back for long.
@@ -391,6 +417,7 @@ std::vector<Dispatcher::Attempt> Dispatcher::claim(Outbox& outbox, TimePoint now
             }
             ++running;
             entry.attemptBy = m_id;
+            entry.attemptAt = now;
             attempts.push_back({channel.id, owedMessage(outbox, *alert, entry, now), isFirst});
         }
     }
@@ -420,7 +447,8 @@ void Dispatcher::finish(const Attempt& attempt, bool isDelivered)
         if (isDelivered) {
             entry = {.got = sent,
                      .wantsResolution = entry.wantsResolution,
-                     .attemptBy = entry.attemptBy};
+                     .attemptBy = entry.attemptBy,
+                     .attemptAt = entry.attemptAt};
             return;
         }
         ++entry.failures;

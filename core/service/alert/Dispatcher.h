@@ -51,7 +51,10 @@ public:
     /// The process ends in good order, so its channels are owed no new alerts.
     void leave();
 
-    [[nodiscard]] DeliveryState state() const { return m_outbox.current().state(m_clock.now()); }
+    [[nodiscard]] DeliveryState state() const
+    {
+        return m_outbox.current().state(m_clock.now(), m_clock.awakeSince());
+    }
     [[nodiscard]] const Outbox& outbox() const { return m_outbox.current(); }
     [[nodiscard]] bool isSending() const { return !m_sending.empty(); }
     /// Whether this process will make another attempt by then.
@@ -66,6 +69,7 @@ private:
     void witness(Outbox& outbox, const std::set<QString>& subjects, TimePoint now) const;
     void resolveWhatIsOver(Outbox& outbox, const IsOver& isOver, TimePoint now);
     void holdWhatOthersResolved(Outbox& outbox, TimePoint now);
+    void noteDamage(Outbox& outbox, TimePoint now);
     void noteDropped(Outbox& outbox, TimePoint now);
     [[nodiscard]] bool isFree(const Outbox& outbox, const OutboxAlert& alert,
                               const QString& channel, TimePoint now) const;

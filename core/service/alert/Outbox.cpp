@@ -16,6 +16,9 @@ constexpr Millis kIdleSilenceMax = std::chrono::minutes(2);
 constexpr Millis kSenderKept = std::chrono::hours(24);
 /// After a longer time in which nobody watched, the same trouble may be a new event.
 constexpr Millis kUnwatchedMax = std::chrono::minutes(5);
+constexpr Millis kWakingMax = Seconds(10); ///< two rounds of a watcher
+/// An attempt that takes longer counts as failing, although a command may go on for a minute.
+constexpr Millis kAttemptSlow = Seconds(15);
 constexpr Millis kDropShown = std::chrono::hours(24);
 constexpr qsizetype kDroppedTitlesMax = 5;
 constexpr QLatin1String kWebhookPrefix("webhook-");
@@ -48,8 +51,25 @@ bool isKnownChannel(const Outbox& outbox, const QString& id)
 bool isServedChannel(const Outbox& outbox, const QString& id, TimePoint now)
 {
     return std::ranges::any_of(outbox.senders, [&](const auto& each) {
-        return hasChannel(each.second, id) && silenceOf(each.second, now) < kIdleSilenceMax;
+        const Millis limit = each.second.isWatcher ? kSenderSilenceMax : kIdleSilenceMax;
+        return hasChannel(each.second, id) && silenceOf(each.second, now) < limit;
     });
+}
+
+/// A watcher that ends in good order takes its channels with it.
+std::optional<TimePoint> lastBeatOfLostWatcher(const Outbox& outbox, TimePoint now)
+{
+    const auto isServed = [&](const AlertChannel& channel) {
+        return isServedChannel(outbox, channel.id, now);
+    };
+    std::optional<TimePoint> last;
+    for (const auto& [id, sender] : outbox.senders) {
+        if (sender.isWatcher && sender.beatAt > last
+            && !std::ranges::all_of(sender.channels, isServed)) {
+            last = sender.beatAt;
+        }
+    }
+    return last;
 }
 
 /// Whether every channel of the alert has refused it, or has no running process.
@@ -131,10 +151,13 @@ bool Outbox::isWorking(const QString& sender, TimePoint now) const
            && silenceOf(found->second, now) < kSenderSilenceMax;
 }
 
-DeliveryState Outbox::state(TimePoint now) const
+DeliveryState Outbox::state(TimePoint now, TimePoint awakeSince) const
 {
     DeliveryState state{.dropped = dropped.total,
                         .hasJustDropped = dropped.total > 0 && now - dropped.lastAt < kDropShown};
+    if (now - awakeSince >= kWakingMax) {
+        state.unservedSince = lastBeatOfLostWatcher(*this, now);
+    }
     for (const OutboxAlert& alert : alerts) {
         state.isFailing = state.isFailing || reachesNobody(*this, alert, now);
         for (const auto& [channel, entry] : alert.entries) {
@@ -142,9 +165,11 @@ DeliveryState Outbox::state(TimePoint now) const
                 continue;
             }
             ++state.owed;
+            const bool hangs =
+                isWorking(entry.attemptBy, now) && now - entry.attemptAt >= kAttemptSlow;
             // A channel that nobody has any more may have been replaced by one that works.
-            state.isFailing =
-                state.isFailing || (entry.failures > 0 && isServedChannel(*this, channel, now));
+            state.isFailing = state.isFailing || hangs
+                              || (entry.failures > 0 && isServedChannel(*this, channel, now));
         }
     }
     return state;

@@ -41,6 +41,7 @@ struct OutboxEntry {
     int failures = 0; ///< of what it is to get next
     TimePoint dueAt{};
     QString attemptBy{}; ///< the sender that is trying now
+    TimePoint attemptAt{};
     bool operator==(const OutboxEntry&) const = default;
 };
 
@@ -80,11 +81,13 @@ struct Outbox {
     std::vector<OutboxAlert> alerts{}; ///< oldest first
     std::map<QString, AlertSender> senders{};
     DroppedAlerts dropped{};
+    bool isDamaged = false; ///< something could not be read, and nobody has been told; not stored
 
     [[nodiscard]] OutboxAlert* find(const QString& key);
     /// Whether the sender's attempts, and what it sees, still count.
     [[nodiscard]] bool isWorking(const QString& sender, TimePoint now) const;
-    [[nodiscard]] DeliveryState state(TimePoint now) const;
+    /// No process shows a sign of life while the computer sleeps.
+    [[nodiscard]] DeliveryState state(TimePoint now, TimePoint awakeSince) const;
 
     /// Adds or updates the sender. A watcher's new channel gets the alerts that have reached
     /// nobody.

@@ -60,7 +60,18 @@ QJsonValue storedTime(const std::optional<TimePoint>& time)
     return time ? QJsonValue(qint64(time->time_since_epoch().count())) : QJsonValue();
 }
 
-TimePoint timeFromStored(const QJsonValue& stored) { return TimePoint(Millis(stored.toInteger())); }
+/// Damaged numbers are kept in a range in which no sum or difference overflows.
+TimePoint timeFromStored(const QJsonValue& stored)
+{
+    constexpr Millis kLatest = std::chrono::years(1000);
+    return TimePoint(std::clamp(Millis(stored.toInteger()), Millis(0), kLatest));
+}
+
+int countFromStored(const QJsonValue& stored)
+{
+    constexpr int kCountMax = 1'000'000'000;
+    return std::clamp(stored.toInt(), 0, kCountMax);
+}
 
 std::optional<TimePoint> optionalTimeFromStored(const QJsonValue& stored)
 {
@@ -103,7 +114,8 @@ QJsonObject storedAlert(const OutboxAlert& alert)
                                    {u"wantsResolution"_qs, entry.wantsResolution},
                                    {u"failures"_qs, entry.failures},
                                    {u"dueAt"_qs, storedTime(entry.dueAt)},
-                                   {u"attemptBy"_qs, entry.attemptBy}});
+                                   {u"attemptBy"_qs, entry.attemptBy},
+                                   {u"attemptAt"_qs, storedTime(entry.attemptAt)}});
     }
     const QStringList witnesses(alert.witnesses.begin(), alert.witnesses.end());
     return {{u"key"_qs, alert.key},
@@ -128,12 +140,13 @@ OutboxAlert alertFromStored(const QJsonValue& stored)
                       .witnesses = {witnesses.begin(), witnesses.end()}};
     for (const auto& value : stored[u"entries"].toArray()) {
         const QJsonObject entry = value.toObject();
-        alert.entries[entry[u"channel"].toString()] = {.got = kStoredGot.from(entry[u"got"]),
-                                                       .wantsResolution =
-                                                           entry[u"wantsResolution"].toBool(),
-                                                       .failures = entry[u"failures"].toInt(),
-                                                       .dueAt = timeFromStored(entry[u"dueAt"]),
-                                                       .attemptBy = entry[u"attemptBy"].toString()};
+        alert.entries[entry[u"channel"].toString()] = {
+            .got = kStoredGot.from(entry[u"got"]),
+            .wantsResolution = entry[u"wantsResolution"].toBool(),
+            .failures = countFromStored(entry[u"failures"]),
+            .dueAt = timeFromStored(entry[u"dueAt"]),
+            .attemptBy = entry[u"attemptBy"].toString(),
+            .attemptAt = timeFromStored(entry[u"attemptAt"])};
     }
     return alert;
 }
@@ -228,12 +241,21 @@ std::optional<Outbox> outboxFrom(const QString& text)
         return std::nullopt;
     }
     const QJsonValue dropped = stored[u"dropped"];
-    Outbox outbox{.dropped = {.total = dropped[u"total"].toInt(),
+    Outbox outbox{.dropped = {.total = countFromStored(dropped[u"total"]),
                               .lastAt = timeFromStored(dropped[u"lastAt"]),
-                              .untold = dropped[u"untold"].toInt(),
+                              .untold = countFromStored(dropped[u"untold"]),
                               .titles = dropped[u"titles"].toVariant().toStringList(),
                               .toldAt = timeFromStored(dropped[u"toldAt"])}};
-    for (const auto& alert : stored[u"alerts"].toArray()) {
+    for (const auto& value : stored[u"alerts"].toArray()) {
+        const QJsonObject alert = value.toObject();
+        const QString key = alert[u"key"].toString();
+        // A delivery is recorded by its key, so a second alert with that key would be sent for
+        // ever.
+        if (key.isEmpty() || outbox.find(key) != nullptr || !alert[u"need"].isObject()
+            || !alert[u"entries"].isArray()) {
+            outbox.isDamaged = true;
+            continue;
+        }
         outbox.alerts.push_back(alertFromStored(alert));
     }
     for (const auto& sender : stored[u"senders"].toArray()) {

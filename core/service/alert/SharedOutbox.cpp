@@ -29,11 +29,14 @@ void SharedOutbox::load()
     }
     m_text = *text;
     std::optional<Outbox> stored = outboxFrom(m_text);
-    if (!stored) {
+    if (!stored || stored->isDamaged) {
         log::warning(
             makeError(ErrorKind::Storage, QStringLiteral("outbox-damaged"),
                       Text::tr("The stored outbox of alerts is damaged, and is replaced")));
+    }
+    if (!stored) {
         m_stored = {};
+        m_current.isDamaged = true;
         return;
     }
     Outbox merged = *stored;

@@ -25,11 +25,12 @@ QString hostStatesOf(const ClusterStatus& status)
 } // namespace
 
 UpdateWatch::UpdateWatch(ClusterRegistry& clusters, UpgradeService& upgrades,
-                         const RunService& runs, const Clock& clock)
+                         const RunService& runs, const Clock& clock, RefreshMark refreshMark)
     : m_clusters(clusters)
     , m_upgrades(upgrades)
     , m_runs(runs)
     , m_clock(clock)
+    , m_refreshMark(std::move(refreshMark))
 {
     connect(&clusters, &ClusterRegistry::statusChanged, this, &UpdateWatch::askIfDue,
             Qt::QueuedConnection);
@@ -61,13 +62,15 @@ void UpdateWatch::askIfDue(const ClusterId& cluster)
         return;
     }
     const QString states = hostStatesOf(*status);
+    const QString mark = m_refreshMark ? m_refreshMark(cluster) : QString();
+    const Millis interval = states == known.hostStates ? kUpdatesInterval : kUpdatesIntervalMin;
     if (known.isAsking || status->connection != ConnectionState::Connected
-        || m_clock.now() - known.askedAt
-               < (states == known.hostStates ? kUpdatesInterval : kUpdatesIntervalMin)) {
+        || (mark == known.refreshMark && m_clock.now() - known.askedAt < interval)) {
         return;
     }
     known.askedAt = m_clock.now();
     known.hostStates = states;
+    known.refreshMark = mark;
     known.isAsking = listsUpdates(service->platform().capabilities());
     if (known.isAsking) {
         deliver(m_upgrades.updates(cluster, false), this,

@@ -7,12 +7,14 @@
 namespace quorate::service {
 
 /// Reads the updates of every cluster's hosts from their own indexes: once an hour, and after each
-/// run or restart. Lives on the GUI thread.
+/// run, restart or refresh. Lives on the GUI thread.
 class UpdateWatch final : public QObject {
     Q_OBJECT
 public:
+    using RefreshMark = std::function<QString(const ClusterId&)>; ///< see indexRefreshMark
+
     UpdateWatch(ClusterRegistry& clusters, UpgradeService& upgrades, const RunService& runs,
-                const Clock& clock);
+                const Clock& clock, RefreshMark refreshMark = {});
     /// Empty if they are not known.
     [[nodiscard]] const UpdateSurvey& of(const ClusterId& cluster) const;
     /// Takes what someone else has just read.
@@ -29,7 +31,8 @@ private:
     struct Known {
         UpdateSurvey survey{};
         TimePoint askedAt{};
-        QString hostStates{}; ///< when they were asked
+        QString hostStates{};  ///< when they were asked
+        QString refreshMark{}; ///< likewise
         bool isAsking = false;
     };
     void askIfDue(const ClusterId& cluster);
@@ -38,6 +41,7 @@ private:
     UpgradeService& m_upgrades;
     const RunService& m_runs;
     const Clock& m_clock;
+    RefreshMark m_refreshMark;
     std::map<ClusterId, Known> m_known;
 };
 

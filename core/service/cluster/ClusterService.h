@@ -37,6 +37,8 @@ struct ClusterStatus {
     int nodesReachable = 0;
     std::optional<Error>
         connectionError; ///< the one that matters most: trust, password, then transport
+    /// The last response of any node, or else when polling began.
+    std::optional<TimePoint> unseenSince{};
     QString user;
     bool readOnly = false;
     bool practice = false; ///< confirmed by the nodes, not just claimed by the cluster file

@@ -14,6 +14,17 @@ bool isSeenToServe(const NodeRecord& node)
 
 Text lostSightHeadline() { return Text::tr("No responding node serves users"); }
 
+std::optional<TimePoint> lastHeard(const ClusterSnapshot& snapshot)
+{
+    std::optional<TimePoint> heard;
+    for (const NodeRecord& node : snapshot.nodes) {
+        if (node.last && node.heardAt() > heard) {
+            heard = node.heardAt();
+        }
+    }
+    return heard;
+}
+
 QStringList respondersInOutage(const ClusterStatus& status, Millis silentFor)
 {
     if (overallState(status.assessment) != quorum::ClusterState::Unknown) {

@@ -94,7 +94,7 @@ Result<void> Systems::checkAccepted(const systems::Definition& definition) const
     }
     const bool isNew =
         m_context.store.setting(acceptanceKey(definition), {}).value_or(QString()).isEmpty();
-    return fail(ErrorKind::Precondition, QStringLiteral("system-not-accepted"),
+    return fail(ErrorKind::Precondition, kSystemNotAccepted,
                 (isNew ? Text::tr(
                      "The definition of %1 has not been accepted, so none of its commands were run")
                        : Text::tr("The definition of %1 has changed since it was accepted, "

@@ -10,6 +10,8 @@
 
 namespace quorate::service {
 
+inline constexpr QLatin1String kSystemNotAccepted("system-not-accepted");
+
 struct Context;
 
 /// What the Connect dialog and the command line say about Definition::isTestedOnStandIns.

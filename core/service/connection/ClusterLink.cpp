@@ -6,6 +6,8 @@
 #include "core/service/cluster/ConnectionEdit.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/KeptPassword.h"
+#include "core/service/cluster/LostSight.h"
+#include "core/service/cluster/SecretSettings.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/cluster/Systems.h"
 #include "core/service/connection/NodeChanges.h"
@@ -188,6 +190,7 @@ void ClusterLink::adoptSettings()
     followTrust(stored->file);
     followHosts(stored->file);
     followAcceptance();
+    followKeychain();
 }
 
 /// Edits the stored profile, not our cached copy: another process may have changed other fields,
@@ -266,22 +269,32 @@ void ClusterLink::findPassword()
         setAccount({});
         return;
     }
-    deliver(findAccount(m_context, m_profile.id, m_profile.file, *trust, m_profile.user), this,
-            [this](Result<Account> found) {
-                if (!m_lookingForAccount) {
-                    return; // somebody signed in meanwhile
-                }
-                m_lookingForAccount = false;
-                if (found) {
-                    if (!factsOf(m_profile.file.platform).usesSsh) { // that platform asks for it
-                        m_accountError = found->reason;
-                    }
-                    findEtcd(*std::move(found));
-                } else {
-                    m_accountError = found.error();
-                    setAccount({});
-                }
-            });
+    const auto find = [this, trust = *trust] {
+        return findAccount(m_context, m_profile.id, m_profile.file, trust, m_profile.user);
+    };
+    const auto readPassword = [find] {
+        return andThen(find(), [](const Account& account) {
+            return Result<secret::SecretPtr>(account.password);
+        });
+    };
+    deliver(find(), this, [this, readPassword](Result<Account> found) {
+        if (!m_lookingForAccount) {
+            return; // somebody signed in meanwhile
+        }
+        m_lookingForAccount = false;
+        if (found && !found->password) {
+            m_missing.add(secretKeyOf(m_profile.id), readPassword);
+        }
+        if (found) {
+            if (!factsOf(m_profile.file.platform).usesSsh) { // that platform asks for it
+                m_accountError = found->reason;
+            }
+            findEtcd(*std::move(found));
+        } else {
+            m_accountError = found.error();
+            setAccount({});
+        }
+    });
 }
 
 /// Reads the keychain only if it has an entry, because each read is slow.
@@ -293,7 +306,8 @@ void ClusterLink::findEtcd(Account account)
         return;
     }
     m_lookingForAccount = true;
-    deliver(m_context.secrets.read(etcdKeyOf(m_profile.id)), this,
+    const QString key = etcdKeyOf(m_profile.id);
+    deliver(m_missing.tryRead(key, [this, key] { return m_context.secrets.read(key); }), this,
             [this, account = std::move(account)](Result<secret::SecretPtr> found) mutable {
                 if (!m_lookingForAccount) {
                     return;
@@ -318,6 +332,9 @@ void ClusterLink::makePlatform()
                             .password = m_account.password,
                             .etcd = m_account.etcd,
                             .leaseNamespace = m_profile.leaseNamespace};
+    request.findSecret = [this, find = secretFinder(m_context, m_profile.file)](const QString& id) {
+        return m_missing.tryRead(id, std::bind_front(find, id));
+    };
     if (auto trust = trustPolicyOf(m_context.store, m_profile.file)) {
         request.trust = *std::move(trust);
         m_platform.set(m_context.makePlatform(request), m_profile.ownId);
@@ -338,6 +355,7 @@ void ClusterLink::makePolls()
     }
     m_polls =
         std::make_unique<NodePolls>(m_platform, *m_context.clock, m_profile.file.nodes, limits);
+    m_polledSince = m_context.clock->now();
     m_polls->setForeground(m_foreground);
     if (limits.rests) {
         connect(&m_platform, &PlatformHandle::observed, m_polls.get(), &NodePolls::adopt);
@@ -388,12 +406,17 @@ bool ClusterLink::adoptNodes(std::vector<ClusterFileNode> nodes)
     return true;
 }
 
+bool ClusterLink::isInUse() const
+{
+    return m_isAtWork() || (m_context.isRunMoving && m_context.isRunMoving(m_profile.id));
+}
+
 /// Work in progress keeps the hosts and settings it started with.
 void ClusterLink::followHosts(const ClusterFile& stored)
 {
     ClusterFile& known = m_profile.file;
     if (!factsOf(known.platform).hasEditableHosts || connectionChanges(known, stored).isEmpty()
-        || m_isAtWork() || (m_context.isRunMoving && m_context.isRunMoving(m_profile.id))) {
+        || isInUse()) {
         return;
     }
     known.nodes = stored.nodes;
@@ -409,12 +432,34 @@ void ClusterLink::followHosts(const ClusterFile& stored)
 void ClusterLink::followAcceptance()
 {
     const bool waits = std::ranges::any_of(m_polls->records(), [](const NodeRecord& node) {
-        return node.error && node.error->code == QLatin1String("system-not-accepted");
+        return node.error && node.error->code == kSystemNotAccepted;
     });
     if (waits && Systems(m_context).findAccepted(m_profile.file.system.id)) {
         makePolls();
         setAccount(Account(m_account));
     }
+}
+
+/// Where somebody can be asked, they sign in again themselves. Each read of a locked keychain would
+/// show them its prompt.
+void ClusterLink::followKeychain()
+{
+    if (m_context.prompter
+        || (!m_etcdError && std::ranges::all_of(m_polls->records(), isSeenToServe))) {
+        return;
+    }
+    m_missing.retry(m_context.clock->now(), [this] {
+        if (m_lookingForAccount || isInUse()) {
+            return;
+        }
+        m_missing.clear();
+        if (m_account.password) {
+            findEtcd(m_account);
+            return;
+        }
+        m_lookingForAccount = true;
+        findPassword();
+    });
 }
 
 /// Work in progress keeps the trust it started with.

@@ -5,6 +5,7 @@
 #include "core/service/Context.h"
 #include "core/service/cluster/Account.h"
 #include "core/service/connection/ConfirmedVoters.h"
+#include "core/service/connection/MissingSecrets.h"
 #include "core/service/connection/NodePolls.h"
 #include "core/service/connection/PlatformHandle.h"
 #include "core/service/shared/Sharers.h"
@@ -31,6 +32,7 @@ public:
     [[nodiscard]] const std::optional<Error>& accountError() const { return m_accountError; }
     [[nodiscard]] const std::optional<Error>& etcdError() const { return m_etcdError; }
     [[nodiscard]] bool isLookingForAccount() const { return m_lookingForAccount; }
+    [[nodiscard]] TimePoint polledSince() const { return m_polledSince; }
     [[nodiscard]] bool knowsRights() const { return m_rightsKnown; }
     [[nodiscard]] bool isForeground() const { return m_foreground; }
     [[nodiscard]] PlatformHandle& platform() { return m_platform; }
@@ -71,6 +73,8 @@ private:
     [[nodiscard]] bool adoptNodes(std::vector<ClusterFileNode> nodes);
     void followHosts(const ClusterFile& stored);
     void followAcceptance();
+    void followKeychain();
+    [[nodiscard]] bool isInUse() const;
     void followTrust(const ClusterFile& stored);
     void learnOwnId();
     void askRightsLater();
@@ -79,6 +83,7 @@ private:
     store::ClusterProfile m_profile;
     std::function<bool()> m_isAtWork;
     Account m_account;
+    MissingSecrets m_missing;
     DutyRouter m_duties{m_context, m_profile.id};
     PlatformHandle m_platform{[this] { return signInTried(); },
                               [this](Observation& seen) {
@@ -93,6 +98,7 @@ private:
     std::optional<Async<bool>> m_nodeSearch; ///< under way
     QString m_nodeChange;                    ///< the reason for the last node search
     TimePoint m_searchedAt{};
+    TimePoint m_polledSince{};
     bool m_lookingForAccount = true; ///< until the first account is set
     bool m_accountGiven = false;     ///< supplied by the caller, so the keychain is skipped
     bool m_rightsKnown = false;      ///< the user's permissions have been fetched

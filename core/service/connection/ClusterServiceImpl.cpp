@@ -219,6 +219,7 @@ void ClusterServiceImpl::publish()
         std::ranges::count_if(m_link.polls()->records(), &NodeRecord::isReachable));
     status->connectionError = worstError();
     status->connection = connectionOf(*status);
+    status->unseenSince = lastHeard(*status->snapshot).value_or(m_link.polledSince());
     if (isSignInStuck(*status)) {
         status->connection = ConnectionState::NeedsPassword;
         status->connectionError = stuckSignInError();
@@ -283,10 +284,8 @@ bool ClusterServiceImpl::isSignInStuck(const ClusterStatus& status) const
     if (hasFailed || !(m_link.isLookingForAccount() || m_link.platform().isSigningIn())) {
         return false;
     }
-    TimePoint heard = std::max(m_openedAt, m_context.clock->awakeSince());
-    for (const NodeRecord& node : m_link.polls()->records()) {
-        heard = node.last ? std::max(heard, node.heardAt()) : heard;
-    }
+    const TimePoint heard =
+        std::max(status.unseenSince.value_or(status.assessedAt), m_context.clock->awakeSince());
     return status.assessedAt - heard > kSignInWaitMax;
 }
 

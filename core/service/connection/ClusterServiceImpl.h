@@ -106,7 +106,6 @@ private:
     void keepHistory(const ClusterStatus& status);
 
     Context& m_context;
-    TimePoint m_openedAt = m_context.clock->now();
     StatusPtr m_status;
     std::optional<platform::Lease> m_lease;
     HistoryKeeper m_history;

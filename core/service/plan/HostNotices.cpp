@@ -47,10 +47,15 @@ std::vector<procedure::InspectionRequest> noticeRequests(const procedure::Plan& 
             requests[*step.node].acts.emplace_back(act::Command{.takesNodeAway = true});
         }
     }
+    // An upgrade from a repository has its notices already, each for all hosts.
+    QStringList checks = kNoticeChecks;
+    for (const procedure::PlanWarning& notice : plan.warnings) {
+        checks.removeOne(notice.id);
+    }
     std::vector<procedure::InspectionRequest> all;
     for (auto& [node, request] : requests) {
         request.node = node;
-        request.only = kNoticeChecks.join(u' ');
+        request.only = checks.join(u' ');
         all.push_back(request);
     }
     if (warningChecks.isEmpty()) {

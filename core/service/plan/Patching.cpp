@@ -38,17 +38,26 @@ Error cannotChooseUpdates(const procedure::Plan& plan)
                      Text::tr("Plan again without choosing among them"));
 }
 
+/// An upgrade to a given version does not set out to install every security fix.
+PlanWarnings noticesFor(const PlanRequest& request, const UpdateSurvey& hosts, const TextList& idle)
+{
+    PlanWarnings notices = updateNotices(hosts, idle);
+    std::erase_if(notices, [&request](const procedure::PlanWarning& notice) {
+        return notice.id == procedure::kSecurityFixBlocked && !request.to.isEmpty();
+    });
+    return notices;
+}
+
 /// It is "up-to-date" only if no security fix is, or may be, left undone.
 Error nothingToInstall(const UpdateSurvey& hosts, const TextList& idle,
                        const ResolvedRequest& resolved)
 {
-    PlanWarnings notices = updateNotices(hosts, {});
+    PlanWarnings notices = noticesFor(resolved.request, hosts, {});
     std::ranges::copy(resolved.notices, std::back_inserter(notices));
     const Text why = withNoticeTexts(
         Text::tr("There is nothing to install on %1").arg(Text::list(idle)), notices);
-    if (auto blocked = blockedFixError(notices); blocked && resolved.request.to.isEmpty()) {
-        blocked->message = why;
-        return *blocked;
+    if (!procedure::blockedFixesIn(notices).isEmpty()) {
+        return blockedFixError(why);
     }
     const bool hasDoubt =
         std::ranges::count(notices, kUnclassified, &procedure::PlanWarning::id) > 0;
@@ -83,7 +92,7 @@ Result<procedure::Plan> planForUpdates(const Context& context, const ProcedureLi
     request.updates = *updates;
     auto plan = planNow(context, library, cluster, request);
     if (plan) {
-        std::ranges::move(updateNotices(hosts, idle), std::back_inserter(plan->warnings));
+        std::ranges::move(noticesFor(request, hosts, idle), std::back_inserter(plan->warnings));
     }
     if (plan && cluster.status()->readOnly) {
         plan->warnings.push_back({QStringLiteral("index-not-refreshed"), Severity::Info,

@@ -2,6 +2,7 @@
 #include "core/service/plan/UpdateNotices.h"
 
 #include "core/base/HostOutput.h"
+#include "core/procedure/plan/PlannedUpdates.h"
 #include "core/product/UpdateBoard.h"
 
 #include <algorithm>
@@ -106,7 +107,7 @@ PlanWarnings updateNotices(const UpdateSurvey& hosts, const TextList& idle)
         Text::tr("The hosts would not end up with the same versions (%1). Check that they use the "
                  "same repositories."),
         unevenUpdates(hosts));
-    addUpdateNotice(notices, kSecurityFixBlocked.data(), Severity::Info,
+    addUpdateNotice(notices, procedure::kSecurityFixBlocked.data(), Severity::Info,
                     Text::tr("These security fixes cannot be installed: %1."), blockedFixes(hosts));
     addUpdateNotice(
         notices, "updates-blocked", Severity::Info,
@@ -115,10 +116,10 @@ PlanWarnings updateNotices(const UpdateSurvey& hosts, const TextList& idle)
     addUpdateNotice(notices, "updates-held", Severity::Info,
                     Text::tr("These updates are held back: %1."),
                     updatesInState(hosts, PackageUpdate::State::Held));
-    addUpdateNotice(
-        notices, "security-held", Severity::Info,
-        Text::tr("These security fixes are held back: %1. Upgrade the product to install its own."),
-        updatesInState(hosts, PackageUpdate::State::Held, /*securityOnly=*/true));
+    addUpdateNotice(notices, "security-held", Severity::Info,
+                    Text::tr("These security fixes are held back: %1. Each is held, pinned or "
+                             "excluded, or needs an upgrade of the product."),
+                    updatesInState(hosts, PackageUpdate::State::Held, /*securityOnly=*/true));
     addUpdateNotice(
         notices, kUnclassified.data(), Severity::Info,
         Text::tr("These updates may be security fixes, but their repository does not say, so they "
@@ -142,14 +143,10 @@ PlanWarnings productNotices(const UpdateSurvey& hosts)
     return notices;
 }
 
-std::optional<Error> blockedFixError(const PlanWarnings& notices)
+Error blockedFixError(const Text& message)
 {
-    const auto found = std::ranges::find(notices, kSecurityFixBlocked, &procedure::PlanWarning::id);
-    if (found == notices.end()) {
-        return std::nullopt;
-    }
     return makeError(
-        ErrorKind::Precondition, kSecurityFixBlocked, found->text,
+        ErrorKind::Precondition, procedure::kSecurityFixBlocked, message,
         Text::tr("Install them by hand. To do without one, hold its package or name it "
                  "with --exclude"));
 }

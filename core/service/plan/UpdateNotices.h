@@ -12,8 +12,6 @@ using PlanWarnings = std::vector<procedure::PlanWarning>;
 /// The notice, or the error if nothing else is to do, about updates that `securityOnly` leaves out
 /// although they may fix security problems.
 inline constexpr QLatin1String kUnclassified("updates-unclassified");
-/// The same about security fixes that cannot be installed, although nobody holds them back.
-inline constexpr QLatin1String kSecurityFixBlocked("security-fix-blocked");
 
 /// What a patch leaves undone. `idle` are the hosts that need nothing.
 [[nodiscard]] PlanWarnings updateNotices(const UpdateSurvey& hosts, const TextList& idle);
@@ -22,7 +20,7 @@ inline constexpr QLatin1String kSecurityFixBlocked("security-fix-blocked");
 [[nodiscard]] PlanWarnings productNotices(const UpdateSurvey& hosts);
 
 /// The error with which a patch ends once it has installed what it can.
-[[nodiscard]] std::optional<Error> blockedFixError(const PlanWarnings& notices);
+[[nodiscard]] Error blockedFixError(const Text& message);
 
 /// `why` there is nothing to do, followed by the notices.
 [[nodiscard]] Text withNoticeTexts(const Text& why, const PlanWarnings& notices);

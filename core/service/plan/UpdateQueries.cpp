@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/plan/UpdateQueries.h"
 
+#include "core/base/Log.h"
 #include "core/platform/feature/Inspections.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/shared/Sharers.h"
@@ -26,12 +27,27 @@ void completePackages(HostUpdates& host, const Components& components)
     }
 }
 
+QString indexRefreshKey(const ClusterId& cluster)
+{
+    return QLatin1String("index-refreshed/") + cluster.value;
+}
+
+/// Neither a patch nor "latest" would install such a version of the product, so it is not pending.
+bool isPassedOverUpdate(const HostUpdates& host, const PackageUpdate& update)
+{
+    return update.state == PackageUpdate::State::Held && !update.isSecurity
+           && std::ranges::any_of(host.packages, [&update](const HostPackage& package) {
+                  return package.installed == update.from && package.passedOver.contains(update.to);
+              });
+}
+
 Result<UpdateSurvey> withPackages(UpdateSurvey hosts, const UpdateSurvey& versions)
 {
     for (HostUpdates& host : hosts) {
         if (const auto found = std::ranges::find(versions, host.node, &HostUpdates::node);
             found != versions.end()) {
             host.packages = found->packages;
+            std::erase_if(host.updates, std::bind_front(isPassedOverUpdate, std::cref(host)));
         }
     }
     return hosts;
@@ -59,7 +75,7 @@ Async<UpdateSurvey> askForUpdates(const Context& context, ClusterService& cluste
             }));
     }
     return all<HostUpdates>(std::move(asked))
-        .then([status = cluster.status()](
+        .then([&context, refreshesIndex, status = cluster.status()](
                   const std::vector<Result<HostUpdates>>& answers) -> Result<UpdateSurvey> {
             UpdateSurvey survey;
             for (const Result<HostUpdates>& answer : answers) {
@@ -73,8 +89,17 @@ Async<UpdateSurvey> askForUpdates(const Context& context, ClusterService& cluste
                     host.product = node->last->self.version.toString();
                 }
             }
+            if (refreshesIndex) {
+                log::warnIfFailed(context.store.setSetting(indexRefreshKey(status->identity.id),
+                                                           toIso(context.clock->now())));
+            }
             return survey;
         });
+}
+
+QString indexRefreshMark(store::Store& store, const ClusterId& cluster)
+{
+    return store.setting(indexRefreshKey(cluster), {}).value_or(QString());
 }
 
 Async<UpdateSurvey> askForVersions(const Context& context, ClusterService& cluster,

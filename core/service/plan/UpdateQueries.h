@@ -12,6 +12,8 @@ using UpdateActions = std::map<NodeId, QString>;
 [[nodiscard]] Async<UpdateSurvey> askForUpdates(const Context& context, ClusterService& cluster,
                                                 const UpdateActions& actions, bool refreshesIndex,
                                                 const Variables& more = {});
+/// Changes whenever any process has refreshed the cluster's package indexes.
+[[nodiscard]] QString indexRefreshMark(store::Store& store, const ClusterId& cluster);
 /// The packages of every component, on each host that is upgraded.
 [[nodiscard]] Async<UpdateSurvey> askForVersions(const Context& context, ClusterService& cluster,
                                                  bool refreshesIndex);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // An unattended command that does not do its work says so on the alert channels.
-#include "tests/support/StandInHosts.h"
+#include "tests/integration/ctl/PatchedDemo.h"
 
 #include "tests/integration/ctl/Ctl.h"
 
@@ -13,19 +13,7 @@ class CtlUndoneWork : public ::testing::Test {
 protected:
     void SetUp() override
     {
-        hosts.write("home/systems/demo/system.yaml", R"yaml(
-format: 2
-id: demo
-title: Demo
-rules: [{at-least: 1}]
-poll: {answers: {up: {run: 'true'}}, jq: '{ready: true, version: "1.0", rebootNeeded: false}'}
-actions:
-  download-updates: {run: 'echo "$planned_updates"', takes-node-away: false}
-  patch-os:
-    updates: printf '%s\n' os=Linux reboot= "indexed=$(date +%s)" "installed=tool 2"; cat "$HOST/facts" || true
-    run: echo "$planned_updates"
-  reboot: {run: 'false', restarts: host}
-)yaml");
+        definePatchedDemo(hosts);
         call("connect --system demo --name shop --accept-system --ssh-config ~/config a b", 0);
     }
 
@@ -65,7 +53,7 @@ TEST_F(CtlUndoneWork, ARefusalIsAnAlertThatTheNextGoodRunOfThatCommandResolves)
     EXPECT_EQ(call("cert renew --yes", 1).size(), 1);
     EXPECT_EQ(call("upgrade --to latest --yes", 1).size(), 1);
 
-    hosts.write("b/facts", "");
+    hosts.write("b/facts", "installed=tool 2");
     const QList<QJsonObject> resolved = call("patch --cluster shop --yes", 0);
     ASSERT_EQ(resolved.size(), 1);
     EXPECT_EQ(resolved[0][u"resolves"], u"refused"_qs);
@@ -75,25 +63,7 @@ TEST_F(CtlUndoneWork, ARefusalIsAnAlertThatTheNextGoodRunOfThatCommandResolves)
 
 TEST_F(CtlUndoneWork, ABlockedSecurityFixIsReportedByTheCommandThatFinishesItsPatch)
 {
-    hosts.write("home/systems/demo/system.yaml",
-                hosts.read("home/systems/demo/system.yaml") + R"yaml(
-  patch-live:
-    updates: printf '%s\n' os=Linux reboot= "indexed=$(date +%s)" "installed=tool 1" "ready=tool 1 2" "blocked=ssl 1 2 security"
-    run: echo "$planned_updates"; test ! -s "$HOST/fails"
-    takes-node-away: false
-)yaml");
-    hosts.write("home/systems/demo/demo-live.yaml", R"yaml(
-format: 1
-id: demo-live
-title: Patch
-system: demo
-needs-package: false
-users: {cut-off: false, impact: None.}
-undo: Nothing.
-checks: [all-nodes-ready]
-steps: [{on-nodes: {steps: [{do: run, action: patch-live, title: Patch, expected: 1 s, limit: 1 min}]}}]
-)yaml");
-    call("connect --system demo --name shop --accept-system --ssh-config ~/config a b", 0);
+    hosts.write("b/facts", "installed=tool 1\nready=tool 1 2\nblocked=ssl 1 2 security\n");
     const auto isRefusal = [](const QJsonObject& alert) {
         return alert[u"kind"] == u"refused"_qs && alert[u"text"].toString().contains(u"ssl");
     };

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the commands make of the hosts' lists of updates. tests/hosts/updates.sh uses real ones.
-#include "tests/support/StandInHosts.h"
+#include "tests/integration/ctl/PatchedDemo.h"
 
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/plan/Planner.h"
@@ -13,24 +13,11 @@ class CtlUpdates : public ::testing::Test {
 protected:
     void SetUp() override
     {
-        hosts.write("home/systems/demo/system.yaml", R"yaml(
-format: 2
-id: demo
-title: Demo
-rules: [{at-least: 1}]
-poll: {answers: {up: {run: 'true'}}, jq: '{ready: true, version: "1.0", rebootNeeded: false}'}
-actions:
-  download-updates: {run: 'echo "$planned_updates"', takes-node-away: false}
-  patch-os:
-    updates: printf '%s\n' os=Linux reboot= "indexed=$(date +%s)"; cat "$HOST/facts"
-    run: echo "$planned_updates"
-  reboot: {run: 'false', restarts: host}
-)yaml");
+        definePatchedDemo(hosts);
         hosts.write(
             "a/facts",
             "installed=tool 1\nready=extra - 1:1\nready=tool 1 2 security\nheld=demo 1 2\n");
         hosts.write("b/facts", "installed=tool 2\nreboot=A new kernel.\n");
-        hosts.write("c/facts", "installed=tool 2\n");
         call("connect --system demo --accept-system --ssh-config ~/config a b c");
     }
     Said call(const QByteArray& line, int exitCode = 0)
@@ -121,26 +108,35 @@ TEST_F(CtlUpdates, ABlockedSecurityFixFailsAPatchThatHasNothingElseToDo)
 TEST_F(CtlUpdates, APatchInstallsWhatItCanBeforeItFailsForABlockedSecurityFix)
 {
     hosts.write("b/facts", "installed=tool 2\nblocked=ssl 1 2 security\n");
-    // No node goes offline, so no check examines this machine.
-    hosts.write("home/systems/demo/system.yaml",
-                hosts.read("home/systems/demo/system.yaml") + R"yaml(
-  patch-live: {updates: 'cat "$HOST/facts"', run: 'echo "$planned_updates" >"$HOST/got"', takes-node-away: false}
-)yaml");
-    hosts.write("home/systems/demo/demo-live.yaml", R"yaml(
-format: 1
-id: demo-live
-title: Patch
-system: demo
-needs-package: false
-users: {cut-off: false, impact: None.}
-undo: Nothing.
-checks: [all-nodes-ready]
-steps: [{on-nodes: {steps: [{do: run, action: patch-live, title: Patch, expected: 1 s, limit: 1 min}]}}]
-)yaml");
-    call("connect --system demo --accept-system --ssh-config ~/config a b c");
     EXPECT_EQ(call("patch --yes --procedure demo-live", 1).error(), u"security-fix-blocked");
     EXPECT_TRUE(hosts.read("a/got").contains("tool 1 2 security"));
-    EXPECT_EQ(call("run show").last().value(u"run")[u"phase"], u"succeeded"_qs);
+    const QJsonValue run = call("run show").last().value(u"run");
+    EXPECT_EQ(run[u"phase"], u"succeeded"_qs);
+    EXPECT_EQ(run[u"securityFixBlocked"], QJsonValue(true));
+    EXPECT_EQ(run[u"sentence"], u"Finished, but not every security fix is installed"_qs);
+}
+
+TEST_F(CtlUpdates, AMonitorFollowsAnAcceptanceAndARefreshByAnotherProcess)
+{
+    const QByteArray definition = "home/systems/demo/system.yaml";
+    hosts.write(definition, hosts.read(definition).replace("'true'", "'echo changed'"));
+    test::ChildProcess monitor;
+    monitor.start(Ctl::program(), {u"--home"_qs, hosts.path("home"), u"monitor"_qs, u"--metrics"_qs,
+                                   hosts.path("metrics")});
+    const auto reports = [this](const QString& line) {
+        return test::waitUntil(
+            [&] {
+                return QString::fromUtf8(hosts.read("metrics")).contains(QRegularExpression(line));
+            },
+            Seconds(50));
+    };
+    ASSERT_TRUE(test::waitUntil(
+        [this] { return hosts.read("home/logs/quoratectl.log").contains("system-not-accepted"); }));
+    call("connect --system demo --accept-system --ssh-config ~/config a b c");
+    ASSERT_TRUE(reports(uR"(quorate_pending_updates.*"c"\} 0)"_qs));
+    hosts.write("c/facts", "installed=tool 2\nready=tool 2 3\n");
+    call("updates --refresh");
+    EXPECT_TRUE(reports(uR"(quorate_pending_updates.*"c"\} 1)"_qs));
 }
 
 TEST_F(CtlUpdates, APlanNamesWhatItPassesOverAndWhatItLifts)
@@ -173,6 +169,7 @@ steps:
     takes-node-away: false
   install: {run: 'true', restarts: service, check: 'true'}
 components: {demo: {package: echo demo, procedure: demo-upgrade}}
+preflight: {held-packages: {title: Holds, run: 'echo demo is held; false', before: [any], severity: info}}
 )yaml");
     hosts.write("remote/apt-get", "#!/bin/sh\necho index\n");
     hosts.write("remote/lslocks", "#!/bin/sh\n");
@@ -203,7 +200,10 @@ printf '%s\n' demo: '  Candidate: 1.0.2' '     1.0.3 100' '        100 backports
               u"1.0.2 version-passed-over=info held-packages=info packages-behind=info"_qs);
     EXPECT_EQ(notesFor("1.0.3"),
               u"1.0.3 version-by-number=info held-packages=info packages-behind=info"_qs);
-    const QJsonValue component = call("updates").last().value(u"components")[0];
+    hosts.write("a/facts", "installed=demo 1.0.1\nheld=demo 1.0.1 1.0.3\nheld=tool 1 1.0.3\n");
+    const QJsonObject all = call("updates").last();
+    EXPECT_EQ(all[u"updates"][0][u"package"], u"tool"_qs) << "what is passed over is not pending";
+    const QJsonValue component = all[u"components"][0];
     EXPECT_EQ(component[u"available"].toArray(), QJsonArray{u"1.0.2"_qs});
     EXPECT_EQ(component[u"passedOver"][0][u"reason"], u"priority"_qs);
 }

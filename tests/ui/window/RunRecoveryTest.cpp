@@ -10,6 +10,7 @@
 #include "ui/upgrade/PlanFacts.h"
 #include "ui/upgrade/ProgressTable.h"
 #include "ui/upgrade/RunPage.h"
+#include "ui/upgrade/RunWords.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"
 
@@ -138,6 +139,18 @@ TEST_F(RunRecovery, ASuccessfulRunStillSaysThatQuorumWasLost)
     EXPECT_TRUE(list->selectionAsText().contains(u"Quorum was lost"));
     EXPECT_EQ(run::summaryFromJson(run::summaryToJson(view)).value().quorumNotice,
               view.quorumNotice);
+}
+
+TEST_F(RunRecovery, APatchWithABlockedFixIsNoPlainSuccess)
+{
+    run::RunView view = fixtures::runSucceeded();
+    view.hasBlockedFix = true;
+    view.cause = u"ssl 2 on b"_qs;
+    EXPECT_EQ(resultCard(view, false, fixtures::sceneTime()).tone, Tone::Warn);
+    show(view);
+    const QString card = find<ProblemCard>("runAttention")->text();
+    EXPECT_TRUE(card.contains(u"Security fix blocked") && card.contains(u"ssl 2 on b"));
+    EXPECT_TRUE(run::summaryFromJson(run::summaryToJson(view)).value().hasBlockedFix);
 }
 
 TEST_F(RunRecovery, AStoppedRunSaysWhetherItsNodeIsResponding)

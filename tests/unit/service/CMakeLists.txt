@@ -20,6 +20,7 @@ quorate_test(NAME service_unit IN service_tests LABEL unit TIMEOUT 1200
     OldHomeTest.cpp
     OtherRunsTest.cpp
     OutboxSimulationTest.cpp
+    PagedAlertsTest.cpp
     PlanStartTest.cpp
     RunsTest.cpp
     RunWishesTest.cpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What an operator chooses of a cluster when connecting it stays chosen: the lease's namespace,
 // etcd's certificate.
+#include "core/service/cluster/SecretSettings.h"
 #include "core/service/connection/ClusterRegistryImpl.h"
 #include "core/service/connection/ClusterServiceImpl.h"
 #include "tests/support/TempDir.h"
@@ -108,6 +109,48 @@ TEST_F(ClusterSettings, APromptThatNobodyAnswersIsNotShownAsConnected)
     test::waitUntil(
         [this] { return cluster().status()->connection == ConnectionState::NeedsPassword; });
     EXPECT_EQ(cluster().status()->connectionError.value_or(Error{}).code, text("sign-in-waits"));
+    EXPECT_EQ(cluster().status()->unseenSince, world.now);
+}
+
+TEST_F(ClusterSettings, AMonitorSignsInOnceTheKeychainIsUnlocked)
+{
+    ASSERT_TRUE(connect(request("", "etcd-seal")));
+    const auto waitForRetry = [this] {
+        clock->advance(Seconds(30));
+        (void)place();
+        test::drainEvents();
+    };
+    keychain.isLocked = true;
+    world.silent = true;
+    restart();
+    waitForRetry();
+    waitForRetry();
+    ASSERT_FALSE(world.made.back().password);
+
+    keychain.isLocked = false;
+    keychain.reads.clear();
+    context->prompter = [](const Prompt&) {
+        return ready<secret::SecretPtr>(fail(cancelledError()));
+    };
+    waitForRetry();
+    EXPECT_TRUE(keychain.reads.empty()) << "a person is not prompted again and again";
+    context->prompter = {};
+    waitForRetry();
+    ASSERT_TRUE(
+        test::waitUntil([this] { return world.made.back().password && world.made.back().etcd; }));
+
+    ASSERT_TRUE(test::waitFor(saveSecrets(*context, registry->clusters().front(),
+                                          {{text("pin"), std::make_shared<const Secret>("1")}},
+                                          registry.get())));
+    keychain.isLocked = true;
+    ASSERT_FALSE(test::waitFor(world.made.back().findSecret(text("pin"))));
+    const std::size_t signIns = world.made.size();
+    waitForRetry();
+    EXPECT_EQ(world.made.size(), signIns);
+    keychain.isLocked = false;
+    waitForRetry();
+    waitForRetry();
+    EXPECT_EQ(world.made.size(), signIns + 1) << "the same for a secret setting";
 }
 
 /// A control plane that was replaced behind the same address.

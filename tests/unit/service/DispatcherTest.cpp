@@ -308,13 +308,40 @@ TEST_F(Dispatching, WhatEarlierReleasesOnlyRememberedIsNotSentAgain)
     EXPECT_EQ(take(), "-c/run/1");
 }
 
-TEST_F(Dispatching, ADamagedOutboxIsReplaced)
+TEST_F(Dispatching, AnAttemptThatHangsIsFailingBeforeItsTimeIsUp)
 {
-    stored = u"{\"alerts\": [{"_qs;
-    start({u"a"_qs}).sees = {lost()};
-    pass(minutes(1));
-    EXPECT_EQ(take(), "+c/lost");
-    EXPECT_TRUE(outboxFrom(stored));
+    const Process& window = start({});
+    Process& command = start({u"a"_qs}, {});
+    command.dispatcher->raise(lost());
+    pass(Seconds(10));
+    EXPECT_FALSE(window.dispatcher->state().isFailing);
+    pass(Seconds(5));
+    EXPECT_TRUE(window.dispatcher->state().isFailing);
+    answer(command);
+    pass(Seconds(5));
+    EXPECT_FALSE(window.dispatcher->state().isFailing);
+}
+
+TEST_F(Dispatching, ADamagedOutboxIsReportedOnceAndWhatCanBeReadIsSent)
+{
+    const QString owed = uR"({"key": "k", "need": {"id": "owed"}, "raisedAt": 9223372036854775807,
+        "entries": [{"channel": "a", "failures": 2147483647, "dueAt": -9223372036854775807}]})"_qs;
+    for (const QString& damaged :
+         {uR"({"alerts": [{)"_qs, u"[]"_qs, uR"({"alerts": 1})"_qs, QString(64, QChar(0)),
+          uR"({"alerts": [%1, %1]})"_qs.arg(owed),
+          uR"({"alerts": [null, {"key": "x"}, %1], "senders": [7]})"_qs.arg(owed)}) {
+        processes.clear();
+        stored = damaged;
+        start({u"a"_qs}).sees = {lost()};
+        const Process& window = start({});
+        pass(minutes(1));
+        EXPECT_EQ(take(),
+                  std::string(damaged.contains(owed) ? "+owed " : "") + "+c/lost +alerts-dropped")
+            << damaged.toStdString();
+        EXPECT_EQ(window.dispatcher->state(),
+                  (DeliveryState{.dropped = 1, .hasJustDropped = true}));
+        EXPECT_FALSE(outboxFrom(stored).value().isDamaged);
+    }
 }
 
 } // namespace

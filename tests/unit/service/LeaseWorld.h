@@ -5,6 +5,7 @@
 #include "core/secret/SecretStore.h"
 #include "tests/fixtures/OfflinePlatform.h"
 #include "tests/support/Test.h"
+#include "tests/unit/service/CountedKeychain.h"
 
 #include <map>
 #include <set>
@@ -107,28 +108,6 @@ private:
     QString m_nameSpace;
     Resolver<OperationId> m_held; ///< of what can be stopped
     Resolver<Observation> m_unanswered;
-};
-
-/// A keychain: what is written outlives the process.
-class CountedKeychain final : public secret::SecretStore {
-public:
-    Async<secret::SecretPtr> read(QString key) override
-    {
-        ++reads[key];
-        return m_inner->read(std::move(key));
-    }
-    Async<bool> write(QString key, Secret secret) override
-    {
-        return m_inner->write(std::move(key), std::move(secret));
-    }
-    Async<bool> remove(QString key) override { return m_inner->remove(std::move(key)); }
-    bool isLasting() const override { return lasting; }
-
-    std::map<QString, int> reads;
-    bool lasting = true;
-
-private:
-    std::unique_ptr<SecretStore> m_inner = secret::makeMemoryStore();
 };
 
 } // namespace quorate::service

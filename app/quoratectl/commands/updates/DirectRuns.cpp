@@ -55,9 +55,6 @@ void runPlanned(Session& session, const service::PlanRequest& request, const Pla
         > 0) {
         session.noteDoubt();
     }
-    if (session.arguments().command() == u"patch") {
-        session.noteUndone(service::blockedFixError(plan.warnings));
-    }
     if (!request.package) {
         startPlan(session, plan);
         return;
