@@ -185,14 +185,17 @@ test_switchover_through_the_store() {
   use_definition patroni <<'STAND_INS'
 patroni_api() { echo 200; }
 postgres_checkpoint() { :; }
-patroni_members() { echo '0 1 - - db-1'; }
+patroni_read() { false; }
+patroni_members() { echo "0 1 - - $(cat primary)"; }
 patroni_successor() { echo db-2; }
 patroni_settled() { :; }
-patroni_ctl() { echo "$reply"; }
+patroni_ctl() { echo db-2 >primary && echo "$reply"; }
 STAND_INS
-  kind=member endpoint=
-  reply='Could not switchover using Patroni api, falling back to DCS'
-  succeeds patroni_switchover
+  kind=member installed_by=deb endpoint=
+  for reply in 'Could not switchover using Patroni api, falling back to DCS' 'Switchover status unknown'; do
+    echo db-1 >primary
+    succeeds patroni_switchover
+  done
   reply='Switchover failed, details: 412'
   refuses 412 patroni_switchover
 }
