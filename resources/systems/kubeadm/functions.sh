@@ -119,9 +119,11 @@ served_certificates() {
       "$pki/etcd/peer.crt $(manifest_flag etcd initial-advertise-peer-urls)"
 }
 
+etcd_servers() { manifest_flag kube-apiserver etcd-servers | tr , '\n'; }
+
 # Sets $endpoint to the member that the API server has on this host, or else to its first.
 find_etcd() {
-  urls=$(manifest_flag kube-apiserver etcd-servers | tr , '\n')
+  urls=$(etcd_servers)
   endpoint=$(for url in $urls; do
     ! addresses_of "$url" | grep -qxF "$(ip -o address | awk '{ sub(/\/.*/, "", $4); print $4 }')" || echo "$url"
   done | head -n 1)
@@ -133,6 +135,19 @@ find_etcd() {
     etcd_place=elsewhere
   fi
   endpoint=${endpoint:-$(echo "$urls" | head -n 1)}
+}
+
+# Any member of an external etcd will do, so this changes $endpoint to a healthy one. It sets $etcd_states to lines of
+# URL=ok or URL=down.
+choose_etcd_member() {
+  etcd_states=''
+  [ "$etcd_place" = elsewhere ] || return 0
+  etcd_states=$(for endpoint in $(etcd_servers); do
+    if etcd_http /health -f >/dev/null 2>&1; then echo "$endpoint=ok"; else echo "$endpoint=down"; fi &
+  done | sort)
+  case $etcd_states in
+    *"$endpoint=down"*) endpoint=$(echo "$etcd_states" | sed -n 's/=ok$//p' | grep -m 1 . || echo "$endpoint") ;;
+  esac
 }
 
 # URL
@@ -165,6 +180,9 @@ control_plane_facts() {
   (identity=/etc/kubernetes/admin.conf api_get "$api_url/version" -f) >/dev/null 2>&1 || return 0
   echo "members=$(node_addresses --request-timeout 5s |
     awk -v own="$node_name" '$1 != own && NR <= 65 { print $2 }' | xargs)"
+  [ "$etcd_place" != elsewhere ] ||
+    node_addresses --request-timeout 5s -l node-role.kubernetes.io/control-plane |
+    awk 'END { if (NR) print "control-planes=" NR }'
 }
 
 # OPTION… Prints "NAME ADDRESS…" for each node.

@@ -26,6 +26,7 @@ settings:
   - {id: controller-manager-url, title: Health check of the controller manager, default: ""}
   - {id: scheduler-url, title: Health check of the scheduler, default: ""}
   - {id: etcd-place, title: "Where etcd runs (pod, service or elsewhere)", default: ""}
+  - {id: control-planes, title: Number of control planes (only with an external etcd), default: ""}
   - {id: endpoint, title: Client URL of etcd, default: ""}
   - {id: ca-file, title: Path of the CA certificate on the nodes (for TLS), default: ""}
   - {id: cert-file, title: Path of the client certificate on the nodes (for TLS), default: ""}
@@ -60,10 +61,16 @@ poll:
     etcd:
       run: |
         is_control_plane || exit 0
+        choose_etcd_member
         status_and_members
         next_answer $? etcd_health
         etcd_http /health
+        next_answer $? etcd_states
+        echo "$etcd_states"
     etcd_health: {from: etcd}
+    etcd_states: {from: etcd, as: pairs}
+  # The API server reads a node through etcd's quorum, so a control plane that serves proves that there is one.
+  # With an external etcd, each control plane stands for one member. The further members count as voters that are not connected.
   jq: |
     def why: (.error // "") + (.text // "") | (split("\n")[0] // "no response") | sub("^curl: \\([0-9]+\\) "; "");
     def number: ltrimstr("v") | sub("[-+].*"; "");
@@ -75,14 +82,17 @@ poll:
     | (.etcd.json[0] // {}) as $status
     | (.etcd_health.json | objects // {}) as $etcd
     | (($status.raftIndex // 0 | tonumber) - ($status.raftAppliedIndex // 0 | tonumber) <= 1000) as $caught_up
-    | ($etcd.health == "true" and $status.header != null and $caught_up and ($status.isLearner | not)) as $votes
+    | ($etcd.health == "true" and $status.header != null and $caught_up and ($status.isLearner | not)) as $etcd_works
+    | (if $etcd.health == "true" then "the member is still catching up" else $etcd.reason // (.etcd_health | why) end) as $etcd_fault
     | ($health["API server"] == "ok" and .node.ok) as $serves
+    | ($etcd_works or ($serves and ($stacked | not))) as $votes
+    | (.etcd_states.pairs // {} | to_entries) as $external
+    | ($etcd_works and ($external | length) > ($settings.control_planes | tonumber? // infinite)) as $has_further_voters
     | ([$own.status.conditions[]? | {(.type): .}] | add // {}) as $conditions
     | [$own.status.nodeInfo.kubeletVersion, (.api.json | objects.gitVersion) | values | number] as $versions
     | ([(select($expired != "") | $expired | split(", ")
          | if length == 1 then "The certificate \(.[0]) has expired." else "\(length) certificates have expired." end),
-        (select($plane and ($votes | not)) | "etcd is not healthy: \(
-           if $etcd.health == "true" then "the member is still catching up" else $etcd.reason // (.etcd_health | why) end)"),
+        (select($plane and ($votes | not)) | "etcd is not healthy: \($etcd_fault)"),
         ($health | del(.expired) | to_entries | sort_by(.key)[] | select(.value != "ok") | "The \(.key) is not healthy: \({text: .value} | why)"),
         (select($own.status == null) | "The node cannot be read at \($settings.api_url): \(.node | why)"),
         (select($conditions.Ready.status != "True") | "Kubernetes reports the node as not ready: \($conditions.Ready.message)"),
@@ -100,11 +110,17 @@ poll:
         leader: ($stacked and $status.leader != null and $status.leader == $status.header.member_id),
         cluster: $status.header.cluster_id,
         member: $settings.node_name,
-        voters: ([select($stacked).etcd.json[1].members | values | map(select(.isLearner | not)) | length][0]),
+        voters: (if $has_further_voters then $external | length
+                 else [select($stacked).etcd.json[1].members | values | map(select(.isLearner | not)) | length][0] end),
+        votersReady: (if $has_further_voters then $external | map(select(.value == "ok")) | length else null end),
+        facts: {"has-quorum": $serves},
         members: ($settings.members | split(" ")),
         symptoms: {(if $plane then "certificates-expired" else "kubelet-expired" end): ($expired != "")},
-        problems: [select(any($status.errors[]?; test("NOSPACE"))) | {id: "database-full", effect: "outage", text: "Writes are refused: the database is full"}],
+        problems: [(select(any($status.errors[]?; test("NOSPACE"))) | {id: "database-full", effect: "outage", text: "Writes are refused: the database is full"}),
+                   (select($votes and ($etcd_works | not))
+                    | {id: "store-unreachable", effect: "degraded", text: "The API is served, but the health of etcd cannot be verified: \($etcd_fault)"})],
         warnings: [(select($own.spec.unschedulable) | "The node is cordoned, so it gets no new pods."),
+                   (select($etcd_works) | $external[] | select(.value != "ok") | "The etcd member \(.key) is not healthy."),
                    ($conditions[] | select(.status == "True" and (.type | test("Pressure$|^NetworkUnavailable$"))) | "\(.type): \(.message)")],
         figures: [{title: "Database size", value: $status.dbSize, unit: "bytes"}],
         words: {serving: "Serving the Kubernetes API"}}
@@ -191,6 +207,7 @@ preflight:
   snapshot-space:
     title: There is space for a snapshot
     run: |
+      choose_etcd_member
       bytes=$(etcd_field dbSize) || fail_unknown "etcd did not report its size."
       need_space "$QUORATE_DIR" "$bytes"
       # kubeadm copies etcd's whole folder.
@@ -238,6 +255,9 @@ recovery:
   - title: Compact, defragment and disarm
     text: Connect the control planes as an etcd cluster too. It offers this repair.
     when: [database-full]
+  - title: Restore the connection from {nodes} to etcd
+    text: The API server may depend on connections that it already has, so do not restart it. Check etcd's members, the firewall and the client certificate.
+    when: [store-unreachable]
 
 tasks:
   certificate-renew: {title: Renew the certificates, page: certificates, procedure: kubeadm-renew-certificates}
@@ -270,7 +290,7 @@ actions:
     takes-node-away: false
     repeatable: true
 
-  take-backup: {run: etcd_snapshot_save "$backup", backup: etcd-snapshot.db, repeatable: true}
+  take-backup: {run: choose_etcd_member; etcd_snapshot_save "$backup", backup: etcd-snapshot.db, repeatable: true}
 
   download-version:
     updates: |
