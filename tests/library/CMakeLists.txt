@@ -18,3 +18,8 @@ file(APPEND ${quorate_test_list} "host_definitions integration quoratectl\n")
 add_test(NAME host_apt_policy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/apt-policy.sh ${CMAKE_SOURCE_DIR}/resources/standard)
 set_tests_properties(host_apt_policy PROPERTIES LABELS integration TIMEOUT 120 SKIP_RETURN_CODE 77)
 file(APPEND ${quorate_test_list} "host_apt_policy integration quoratectl\n")
+
+add_test(NAME host_kubeadm COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/kubeadm.sh ${CMAKE_SOURCE_DIR}/resources/standard)
+set_tests_properties(host_kubeadm PROPERTIES LABELS "integration;rare" TIMEOUT 1200 SKIP_RETURN_CODE 77
+  ENVIRONMENT "${quorate_test_environment};QUORATECTL=$<TARGET_FILE:quoratectl>")
+file(APPEND ${quorate_test_list} "host_kubeadm integration quoratectl\n")

@@ -467,7 +467,7 @@ check_manifests() (
 )
 
 # FILE, in JSON or YAML
-flatten_file() { json_flatten <"$1" || observe_list cat "$1" | yaml_flatten; }
+flatten_file() { json_flatten 2>/dev/null <"$1" || observe_list cat "$1" | yaml_flatten; }
 
 # A zero stands for the default. kubeadm sets the runtime's socket, and systemd-resolved's file, for each node.
 check_kubelet_settings() (
@@ -563,27 +563,6 @@ check_etcd_step() (
   esac
   printf '%s\n' "$least" "$now" | sort -CV ||
     die "kubeadm would take etcd from $now to $next, which is safe only from $least on."
-)
-
-# The kubelet has no dry run. It validates everything before it starts, and an invalid value keeps it from
-# getting further.
-try_kubelet() (
-  flags=$(unit_command "$(unit_environment)" | sed 1d)
-  # From 1.35 on, kubeadm removes this flag from its own file.
-  ! grep -q pod-infra-container-image /var/lib/kubelet/kubeadm-flags.env ||
-    flags=$(printf '%s\n' "$flags" | grep -v pod-infra-container-image)
-  said=$(printf '%s\n' "$flags" --max-pods=-1 --container-runtime-endpoint=unix:///nonexistent |
-    timeout 30 xargs -d '\n' "$program" 2>&1) || true
-  said=$(printf '%s\n' "$said" | grep -m 1 'command failed' |
-    sed 's/.*"command failed" err="//; s/, path: .*//; s/"$//')
-  case $said in
-    *'configuration, error: invalid configuration: maxPods'*) ;;
-    '') fail_unknown "The kubelet gave no verdict on its configuration." ;;
-    *)
-      die "The kubelet rejects its configuration:" \
-        "$(printf '%s\n' "$said" | sed 's/invalid configuration: maxPods[^],]*//' | cut -c 1-300)"
-      ;;
-  esac
 )
 
 # kubeadm does not ask the kubelet which runtime it uses.

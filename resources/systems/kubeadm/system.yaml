@@ -68,7 +68,7 @@ poll:
         next_answer $? etcd_states
         echo "$etcd_states"
     etcd_health: {from: etcd}
-    etcd_states: {from: etcd, as: pairs}
+    etcd_states: {from: etcd}
   # The API server reads a node through etcd's quorum, so a control plane that serves proves that there is one.
   # With an external etcd, each control plane stands for one member. The further members count as voters that are not connected.
   jq: |
@@ -86,7 +86,7 @@ poll:
     | (if $etcd.health == "true" then "the member is still catching up" else $etcd.reason // (.etcd_health | why) end) as $etcd_fault
     | ($health["API server"] == "ok" and .node.ok) as $serves
     | ($etcd_works or ($serves and ($stacked | not))) as $votes
-    | (.etcd_states.pairs // {} | to_entries) as $external
+    | [.etcd_states.text // "" | splits("\n") | capture("(?<key>.+)=(?<value>.+)")] as $external
     | ($etcd_works and ($external | length) > ($settings.control_planes | tonumber? // infinite)) as $has_further_voters
     | ([$own.status.conditions[]? | {(.type): .}] | add // {}) as $conditions
     | [$own.status.nodeInfo.kubeletVersion, (.api.json | objects.gitVersion) | values | number] as $versions
@@ -117,8 +117,8 @@ poll:
         members: ($settings.members | split(" ")),
         symptoms: {(if $plane then "certificates-expired" else "kubelet-expired" end): ($expired != "")},
         problems: [(select(any($status.errors[]?; test("NOSPACE"))) | {id: "database-full", effect: "outage", text: "Writes are refused: the database is full"}),
-                   (select($votes and ($etcd_works | not))
-                    | {id: "store-unreachable", effect: "degraded", text: "The API is served, but the health of etcd cannot be verified: \($etcd_fault)"})],
+                   (select($votes and ($etcd_works | not) and $expired == "")
+                    | {id: "store-unreachable", effect: "degraded", text: "The health of etcd cannot be verified: \($etcd_fault)"})],
         warnings: [(select($own.spec.unschedulable) | "The node is cordoned, so it gets no new pods."),
                    (select($etcd_works) | $external[] | select(.value != "ok") | "The etcd member \(.key) is not healthy."),
                    ($conditions[] | select(.status == "True" and (.type | test("Pressure$|^NetworkUnavailable$"))) | "\(.type): \(.message)")],
@@ -158,7 +158,31 @@ preflight:
     title: The kubelet accepts the configuration on disk
     run: for_kubelet with_next_program try_kubelet
     cure: Correct the kubelet's flags, or its configuration on the host and in the ConfigMap kubelet-config.
-    before: [drain-for-work]
+    before: [drain-for-work, reboot]
+  kubelet-files:
+    title: The kubelet has the files that it starts with
+    run: kubelet_read_disk; kubelet_check_files
+    cure: Restore the file, or correct the kubelet's flags or configuration.
+    before: [drain-for-work, reboot]
+  kubelet-version:
+    title: The kubelet on disk can work with the API servers
+    run: check_kubelet_version
+    cure: Install the kubelet of the cluster's version again, or upgrade the cluster.
+    before: [drain-for-work, reboot]
+  swap:
+    title: No swap keeps the kubelet from starting
+    run: kubelet_read_disk; kubelet_check_swap
+    cure: Run "swapoff -a", and remove the entry or mask the unit. To keep the swap, set failSwapOn to false in the kubelet's configuration.
+    before: [drain-for-work, reboot]
+  container-runtime:
+    title: The container runtime would start again
+    run: kubelet_read_disk; kubelet_check_runtime
+    cure: Restore the file, or correct the runtime's configuration.
+    before: [reboot, patch-os, upgrade-control-plane, upgrade-worker]
+  static-pods:
+    title: The static pods would start again
+    run: check_static_pods
+    cure: Restore or correct the file. Do not restart the pod until then.
   peers:
     title: The other members accept a new connection
     run: '[ "$etcd_place" = pod ] || not_applicable; unit=""; etcd_check_peers'

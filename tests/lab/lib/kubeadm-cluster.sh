@@ -134,16 +134,17 @@ CONFIG
 }
 
 setup_kubeadm() { # [prefix of the node names]
-  local node_prefix=${1:-host} key join i
-  ((hosts >= 3)) || die "kubeadm needs at least three hosts"
+  local node_prefix=${1:-host} planes=3 key join i
+  ((hosts != 2)) || die "kubeadm needs one host, or at least three"
+  ((hosts > 1)) || planes=1
   verb_build-kubeadm
-  remember load_hosts 3
+  remember load_hosts "$planes"
   start_api_balancer
   on_all_hosts prepare_kubelet
   key=$(openssl rand -hex 32)
   init_kubernetes "$key"
   read -ra join < <(verb_run 1 kubeadm token create --print-join-command)
-  for i in 2 3; do
+  for i in $(seq 2 "$planes"); do
     run_kubeadm "$i" "${join[@]:1}" --control-plane --certificate-key "$key" --apiserver-advertise-address "$(host_address "$i")"
   done
   for i in $(seq 4 "$hosts"); do run_kubeadm "$i" "${join[@]:1}"; done

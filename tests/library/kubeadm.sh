@@ -1,0 +1,159 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The definition kubeadm against the real programs, in layouts that the lab does not have.
+# Usage: QUORATECTL=PATH kubeadm.sh LIBRARY-FOLDER [NAME…]
+# shellcheck disable=SC2034,SC2016,SC2154 # the definition reads the variables, and discovery sets some
+# shellcheck source=tests/library/harness.sh
+. "${0%/*}/harness.sh"
+# shellcheck source=tests/library/kubeadm-host.sh
+. "${0%/*}/kubeadm-host.sh"
+
+# Runs the script, and expects $check to block.
+blocks_after() { # script pattern
+  eval "$1"
+  refuses "$2" eval "$check"
+  restore_files
+}
+
+add_static_pod() { # name, mounted path
+  cat >"$manifests/$1.yaml" <<POD
+apiVersion: v1
+kind: Pod
+metadata: {name: $1, namespace: kube-system}
+spec:
+  containers:
+  - {name: $1, image: none, args: [manager, --log-file, /out/log, --config=/of/the/image], volumeMounts: [{name: a, mountPath: /in}, {name: b, mountPath: /out}]}
+  volumes: [{name: a, hostPath: {path: $2}}, {name: b, hostPath: {path: /var/lib/new, type: DirectoryOrCreate}}]
+POD
+}
+
+test_files_of_static_pods() {
+  check=check_static_pods
+  add_static_pod kube-vip /etc/kubernetes/admin.conf
+  echo 'Managed by Ansible: do not edit' >"$manifests/README"
+  succeeds check_static_pods
+  blocks_after 'rm $pki/sa.key' "kube-apiserver needs $pki/sa.key, which does not exist"
+  blocks_after 'sed -i 3d $pki/sa.pub' sa.pub
+  blocks_after 'sed -i 3d $pki/front-proxy-ca.crt' front-proxy-ca.crt
+  blocks_after 'cp $pki/sa.key $pki/ca.key' 'ca.key.*match'
+  blocks_after 'rm /etc/inside/audit.yaml' policies/audit.yaml
+  blocks_after 'echo " [" >>/etc/inside/encryption.yaml' 'cannot parse .*encryption.yaml'
+  blocks_after 'rm /etc/kubernetes/admin.conf' 'kube-vip needs /etc/kubernetes/admin.conf'
+  blocks_after 'sed -i s/6443/6444/ /etc/kubernetes/scheduler.conf' 'scheduler.conf gives no access'
+  blocks_after 'echo "}" >>$manifests/kube-scheduler.yaml' 'cannot parse .*kube-scheduler.yaml'
+  blocks_after 'rm $manifests/kube-scheduler.yaml' 'kube-scheduler.yaml does not exist'
+  blocks_after 'sed -i /staticPodPath/d /var/lib/kubelet/config.yaml' 'no static pods'
+  rm "$manifests/kube-vip.yaml" "$manifests/README"
+}
+
+test_servers_judge_changed_files() {
+  check=check_static_pods
+  blocks_after 'sed -i s/None/Everything/ /etc/inside/audit.yaml' 'kube-apiserver would not start.*Everything'
+  blocks_after 'sed -i "s/secret: ./&AAAA/" /etc/inside/encryption.yaml' 'kube-apiserver would not start.*secret'
+  blocks_after 'echo "parallelism: -1" >>/etc/inside/scheduler.yaml' 'kube-scheduler would not start.*parallelism'
+  succeeds check_static_pods
+}
+
+test_files_of_the_kubelet() {
+  check='kubelet_read_disk; kubelet_check_files; try_kubelet' config=/var/lib/kubelet/config.yaml
+  echo '{"policyName":"none","defaultCpuSet":"","checksum":1353318690}' >/var/lib/kubelet/cpu_manager_state
+  succeeds eval "$check"
+  blocks_after 'rm /etc/systemd/system/kubelet.service.d/*' 'without --config'
+  blocks_after 'echo "resolvConf: /run/gone.conf" >>$config' /run/gone.conf
+  blocks_after 'echo "cpuManagerPolicy: static" >>$config' 'policy static'
+  blocks_after 'echo "featureGates: {Gone: true}" >>$config' 'unrecognized feature gate'
+  blocks_after 'sed -i "s/client-key-data: ..../client-key-data: /" /etc/kubernetes/kubelet.conf' 'key is damaged'
+  blocks_after 'sed -i "s|client-key-data:.*|client-key: /var/lib/gone.pem|" /etc/kubernetes/kubelet.conf' gone.pem
+  blocks_after 'echo KUBELET_KUBEADM_ARGS=--hostname-override other >/var/lib/kubelet/kubeadm-flags.env' 'as the node other'
+}
+
+test_kubelet_on_disk() {
+  check=check_kubelet_version
+  start_from() { sed -i "s|=$place/usr/bin/|=$1/|" /etc/systemd/system/kubelet.service.d/*; }
+  succeeds check_kubelet_version
+  blocks_after 'start_from $place/next/usr/bin' 'version 1.34.3, which is newer'
+  # The lab has no release that is old enough.
+  printf '#!/bin/sh\necho Kubernetes v$old\n' | install /dev/stdin kubelet
+  blocks_after 'start_from $work; old=1.29.9' 'more than 3 minor versions behind'
+  start_from "$work"
+  for old in 1.30.0 1.33.9; do succeeds check_kubelet_version; done
+  old=1.34.3 occasions=install
+  succeeds need_check check_kubelet_version
+  restore_files
+}
+
+test_swap() {
+  check='kubelet_read_disk; need_check kubelet_check_swap' occasions=reboot units=/etc/systemd/system
+  echo Filename >swaps
+  mount --bind swaps /proc/swaps
+  mount --mkdir -t tmpfs tmpfs /usr/lib/systemd
+  printf '%s\n' '#/a none swap sw 0 0' '/b none swap noauto 0 0' >/etc/fstab
+  succeeds eval "$check"
+  blocks_after 'echo "UUID=1-2 none swap sw 0 0" >/etc/fstab' 'UUID=1-2 in /etc/fstab'
+  succeeds eval "occasions=restart; $check"
+  ln -s /dev/null "$units/"'dev-disk-by\x2duuid-1\x2d2.swap'
+  succeeds eval "$check"
+  blocks_after 'install -D /dev/null $units/swap.target.wants/file.swap' 'the unit file.swap'
+  install -D /dev/null /usr/lib/systemd/system-generators/zram-generator
+  blocks_after 'echo "[zram0]" >/usr/lib/systemd/zram-generator.conf' zram0
+  blocks_after ': >/etc/systemd/zram-generator.conf' 'on: the unit file.swap\.$'
+  ln -s /dev/null "$units/swap.target"
+  succeeds eval "$check"
+  blocks_after 'install -D /dev/null $units/multi-user.target.wants/zramswap.service' zramswap
+  blocks_after 'echo /dev/sda2 >>swaps' 'while swap is on: /dev/sda2'
+  echo 'failSwapOn: false' >>/var/lib/kubelet/config.yaml
+  succeeds eval "$check"
+  umount /proc/swaps /usr/lib/systemd
+  restore_files
+}
+
+test_containerd() {
+  check='kubelet_read_disk; kubelet_check_runtime' file=/etc/containerd/config.toml task=/run/containerd/io.containerd.runtime.v2.task/k8s.io/1
+  configure() { containerd config default | sed "s|/opt/cni/bin|$place/usr/lib/cni|; /SystemdCgroup/s/false/true/; $1" >"$file"; }
+  mkdir -p /etc/containerd /etc/cni/net.d "$task"
+  python3 -c 'import socket; socket.socket(socket.AF_UNIX).bind("/run/containerd/containerd.sock")'
+  echo '{"systemd_cgroup":true}' >"$task/options.json"
+  echo '{"plugins": [{"type": "bridge", "ipam": {"type": "host-local"}}]}' >/etc/cni/net.d/0.conflist
+  configure ''
+  succeeds eval "$check"
+  blocks_after 'echo "[" >>$file' 'rejects its configuration'
+  blocks_after 'echo "disabled_plugins = [\"cri\"]" >$file' 'disables the plugin cri'
+  blocks_after 'rm $file' SystemdCgroup
+  blocks_after 'configure "s|BinaryName = .|&/gone/runc|"' /gone/runc
+  blocks_after 'configure "s|base_runtime_spec = .|&/gone.json|"' /gone.json
+  blocks_after 'configure s/lib.cni/gone/' 'network plugin bridge'
+  blocks_after 'sed -i s,/run/containerd,/gone, /var/lib/kubelet/*.*' 'none listens'
+}
+
+ctl() { said=$("$QUORATECTL" --home "$work/home" "$@" 2>&1 </dev/null); }
+ctl_says() { # pattern arguments…
+  pattern=$1
+  shift
+  ctl "$@" || true
+  says "$pattern"
+}
+
+# Both hosts are this one, behind the stand-in for ssh. The scheduler also answers for the controller manager.
+test_external_etcd() {
+  STAND_IN_HOSTS=$work PATH=$work/bin:$PATH
+  unset q_request_seconds
+  mkdir a b
+  install -D "$tests/unit/system/stand-in-ssh.sh" bin/ssh
+  ctl connect --system kubeadm --environment test --setting kubelet-port=0 --setting "controller-manager-url=$scheduler_url" \
+    --setting b:node-name=plane-2 a b || fail "$said"
+  ctl_says 'Passed: .*(quorum-margin)' preflight --procedure kubeadm-restart
+  kill -s KILL "$(cat "$place/etcd-1.pid")"
+  await eval '(ctl_says "^b  *Ready.*member https://192.0.2.21:2379 is not healthy" status)'
+  ctl_says '^Serving the Kubernetes API' status
+  succeeds eval 'choose_etcd_member; etcd_snapshot_save "$PWD/snapshot"'
+  start_member 1
+  await ctl status
+  ctl cluster edit --setting "key-file=$pki/sa.key"
+  ctl_says Degraded status
+  ctl_says 'Failed: .*(store-unreachable' preflight --procedure kubeadm-restart
+}
+
+enter_namespaces "$@"
+start_control_plane "$1"
+shift
+run_tests "$library" "$@"
