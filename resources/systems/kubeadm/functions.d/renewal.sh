@@ -1,0 +1,70 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Renewing the certificates of a control plane.
+# shellcheck shell=sh disable=SC2154,SC2015,SC2016,SC2030,SC2031,SC2034,SC2046,SC2086 # as in functions.sh
+
+# COMPONENT
+restart_static_pod() (
+  patience_seconds=360 # the kubelet's longest back-off is 5 min
+  end_static_pod "$1" || exit
+  unit=''
+  eventually "$patience_seconds" process_find "$1" || die "$1 has not started again."
+)
+
+renew_and_restart() (
+  patience_seconds=360
+  save_configuration "renewal-$(date -u +%FT%H%M%S)"
+  kubeadm certs renew all
+  sync -f "$pki"
+  for name in $(static_pods); do
+    [ "$name" != etcd ] || etcd_can_stop
+    restart_static_pod "$name"
+    eventually "$patience_seconds" components_are_healthy
+  done
+)
+
+# The controller manager and the scheduler present theirs as clients, and read them only when they start.
+prove_certificates() (
+  served_certificates | while read -r file url; do
+    shown=$(timeout 5 openssl s_client -connect "${url#*//}" </dev/null 2>/dev/null |
+      openssl x509 -noout -fingerprint -sha256 2>/dev/null) || true
+    [ "$shown" = "$(read_certificate "$file" -fingerprint -sha256)" ] || die "$url does not serve $file."
+    echo "$url serves $file, valid until $(read_certificate "$file" -enddate | cut -d = -f 2)."
+  done || exit
+  for name in admin controller-manager scheduler; do
+    identity=/etc/kubernetes/$name.conf
+    api_get "$api_url/api" -f -o /dev/null || die "The API server does not accept $identity."
+    echo "The API server accepts $identity, valid until $(read_certificate "$identity" -enddate | cut -d = -f 2)."
+  done
+)
+
+# A kubelet renews its own certificate only while that is valid.
+renew_kubelet_certificate() (
+  umask 077
+  made=$(printf '%s\n' "$configuration" |
+    kubeadm kubeconfig user --config /dev/stdin --org system:nodes --client-name "system:node:$node_name") || exit
+  pem=/var/lib/kubelet/pki/kubelet-client-$(date -u +%Y-%m-%d-%H-%M-%S).pem \
+  current=/var/lib/kubelet/pki/kubelet-client-current.pem
+  for part in certificate key; do printf '%s\n' "$made" | sed -n "s/.*client-$part-data: //p" | base64 -d; done >"$pem"
+  ln -sf "$pem" "$current"
+  sed -Ei "s#^( *client-(certificate|key))(-data)?:.*#\1: $current#" /etc/kubernetes/kubelet.conf
+)
+
+# No quorum check can pass now, so this restarts no etcd member. etcd and the API server read their certificates
+# at each handshake.
+renew_expired() (
+  expired=$(expired_certificates)
+  [ -n "$expired" ] || {
+    echo "No certificate has expired on this host."
+    exit
+  }
+  [ -z "$(external_authorities)" ] || die "The CA is external, so kubeadm cannot renew the certificates."
+  save_configuration "renewal-$(date -u +%FT%H%M%S)"
+  # kubeadm cannot read the cluster's configuration now. It takes the names from the old certificates.
+  configuration=$(kubeadm config print init-defaults | sed "s|^certificatesDir:.*|certificatesDir: $pki|")
+  printf '%s\n' "$configuration" | kubeadm certs renew all --config /dev/stdin
+  ! has_expired "$(kubelet_certificate)" || renew_kubelet_certificate
+  service_restart # which also ends the back-off of the components that have been failing
+  for name in controller-manager scheduler; do
+    case $expired in */$name.conf*) end_static_pod "kube-$name" ;; esac
+  done
+)
