@@ -88,7 +88,12 @@ etcd_disarm() {
 etcd_health() { etcd_http /health "$@"; }
 
 # The same program also serves as a proxy. In the service $unit, it may have any name.
+# A caller that knows the member's process names it in $etcd_process.
 etcd_pid() (
+  if [ -n "${etcd_process:-}" ]; then
+    echo "$etcd_process"
+    exit
+  fi
   for source in unit_recall service_lookup; do
     if [ -n "${unit:-}" ] && "$source" MainPID "$unit" && read -r name 2>/dev/null <"/proc/$q_property/comm" &&
       [ "$name" = etcd ]; then

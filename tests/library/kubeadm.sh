@@ -153,6 +153,32 @@ test_external_etcd() {
   ctl_says 'Failed: .*(store-unreachable' preflight --procedure kubeadm-restart
 }
 
+# Plays the kubelet for two starts of a pod. Each process mounts the pod's termination log, and appends its ID to NAME.starts.
+run_static_pod() { # name
+  mkdir -p "/var/log/pods/kube-system_$1-plane-1_uid" "pods/uid/containers/$1"
+  touch "pods/uid/containers/$1/log" termination-log
+  cp /bin/sleep "$1"
+  for _ in 1 2; do
+    unshare --mount sh -c 'mount --bind pods/uid/containers/$0/log termination-log; echo $$ >>$0.starts; exec ./$0 600' "$1" || true
+  done >/dev/null 2>&1 &
+  await test -s "$1.starts"
+}
+
+expect_restarted() { # name
+  equal "$(wc -l <"$1.starts")" 2
+  kill "$(tail -n 1 "$1.starts")"
+}
+
+test_restart_spares_another_etcd() {
+  add_static_pod etcd /var/lib
+  run_static_pod etcd
+  succeeds restart_static_pod "$manifests/etcd.yaml"
+  expect_restarted etcd
+  succeeds end_static_pod "$manifests/etcd.yaml"
+  rm "$manifests/etcd.yaml"
+  prints 3 eval 'choose_etcd_member; echo "$etcd_states" | grep -c =ok'
+}
+
 enter_namespaces "$@"
 start_control_plane "$1"
 shift

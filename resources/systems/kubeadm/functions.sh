@@ -632,18 +632,19 @@ move_leader() (
     move-leader "$(printf %x "${others%%=*}")"
 )
 
-# COMPONENT. The kubelet starts it again. Deleting its pod would restart nothing, and a manifest that is moved away
+# MANIFEST. The kubelet starts it again. Deleting its pod would restart nothing, and a manifest that is moved away
 # can be left there.
 end_static_pod() (
   patience_seconds=10 # an API server would wait for its watchers
-  service_is_active || die "The kubelet is not running, so $1 would not start again."
-  old=$(unit='' process_find "$1") || exit 0
-  echo "Restarting $1"
+  name=$(basename "$1" .yaml)
+  service_is_active || die "The kubelet is not running, so $name would not start again."
+  old=$(static_pod_pid "$1") || exit 0
+  echo "Restarting $name"
   for signal in TERM KILL; do
     kill -s "$signal" "$old" || true
     ! eventually "$patience_seconds" test ! -e "/proc/$old" 2>/dev/null || exit 0
   done
-  die "$1 does not stop."
+  die "$name does not stop."
 )
 
 # COMMAND… kubeadm takes a while to get to etcd, and would then restart it on a bare quorum.
@@ -670,7 +671,7 @@ while_quorum_is_safe() (
   done
   # Without its member, the API server would stall its clients, and their nodes would turn not ready.
   # This sends them to the others.
-  is_untouched || end_static_pod kube-apiserver || true
+  is_untouched || end_static_pod /etc/kubernetes/manifests/kube-apiserver.yaml || true
   wait "$child"
 )
 

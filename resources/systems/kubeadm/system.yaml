@@ -185,7 +185,14 @@ preflight:
     cure: Restore or correct the file. Do not restart the pod until then.
   peers:
     title: The other members accept a new connection
-    run: '[ "$etcd_place" = pod ] || not_applicable; unit=""; etcd_check_peers'
+    run: |
+      [ "$etcd_place" = pod ] || not_applicable
+      if ! etcd_process=$(static_pod_pid /etc/kubernetes/manifests/etcd.yaml); then
+        ! etcd_http /version >/dev/null 2>&1 || fail_unknown "etcd responds, but the process of its static pod was not found."
+        not_verified "etcd is not running."
+      fi
+      unit=""
+      etcd_check_peers
     cure: Check the peer certificates and the firewall on both hosts. The open connections would not survive a restart.
     before: [upgrade-control-plane, reboot]
   manifest-settings:

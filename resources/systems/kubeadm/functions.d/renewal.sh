@@ -2,12 +2,11 @@
 # Renewing the certificates of a control plane.
 # shellcheck shell=sh disable=SC2154,SC2015,SC2016,SC2030,SC2031,SC2034,SC2046,SC2086 # as in functions.sh
 
-# COMPONENT
+# MANIFEST
 restart_static_pod() (
   patience_seconds=360 # the kubelet's longest back-off is 5 min
   end_static_pod "$1" || exit
-  unit=''
-  eventually "$patience_seconds" process_find "$1" || die "$1 has not started again."
+  eventually "$patience_seconds" static_pod_pid "$1" || die "The pod of $1 has not started again."
 )
 
 renew_and_restart() (
@@ -17,7 +16,7 @@ renew_and_restart() (
   sync -f "$pki"
   for name in $(static_pods); do
     [ "$name" != etcd ] || etcd_can_stop
-    restart_static_pod "$name"
+    restart_static_pod "/etc/kubernetes/manifests/$name.yaml"
     eventually "$patience_seconds" components_are_healthy
   done
 )
@@ -65,6 +64,6 @@ renew_expired() (
   ! has_expired "$(kubelet_certificate)" || renew_kubelet_certificate
   service_restart # which also ends the back-off of the components that have been failing
   for name in controller-manager scheduler; do
-    case $expired in */$name.conf*) end_static_pod "kube-$name" ;; esac
+    case $expired in */$name.conf*) end_static_pod "/etc/kubernetes/manifests/kube-$name.yaml" ;; esac
   done
 )
