@@ -179,6 +179,21 @@ test_restart_spares_another_etcd() {
   prints 3 eval 'choose_etcd_member; echo "$etcd_states" | grep -c =ok'
 }
 
+cordon_of() { kubectl get node "$1" -o 'jsonpath={.spec.unschedulable}'; }
+
+test_cordon_of_the_operator_stays() {
+  node_name=worker-1
+  kubectl annotate node worker-1 quorate/cordoned=true
+  succeeds eval 'drain_for_work; drain_for_work; end_drain'
+  equal "$(cordon_of worker-1)" ''
+  succeeds drain_for_work
+  kubectl uncordon worker-1
+  kubectl cordon worker-1
+  succeeds eval 'drain_for_work; end_drain'
+  equal "$(cordon_of worker-1)" true
+  kubectl uncordon worker-1
+}
+
 enter_namespaces "$@"
 start_control_plane "$1"
 shift

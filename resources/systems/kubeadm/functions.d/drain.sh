@@ -67,10 +67,10 @@ check_drain() (
   [ -z "$refused" ] || die "$(echo "$refused" | tail -n 1)"
 )
 
-# A node that was cordoned before stays so afterwards. The annotation marks the others.
+# A node that was cordoned before stays so afterwards.
 drain_for_work() {
   cordoned=$(kube get node "$node_name" -o 'jsonpath={.spec.unschedulable}')
-  [ "$cordoned" = true ] || set_cordon true '"true"'
+  [ "$cordoned" = true ] || set_cordon true "\"$(date -u +%FT%TZ)\""
   evict_pods --timeout "${drain_seconds}s" && return
   end_drain
   die "The node could not be drained within $drain_seconds s. $(
@@ -81,13 +81,15 @@ drain_for_work() {
 
 # UNSCHEDULABLE ANNOTATION, as JSON
 set_cordon() {
-  kube patch node "$node_name" \
+  kube patch node "$node_name" --field-manager quorate \
     -p "{\"spec\": {\"unschedulable\": $1}, \"metadata\": {\"annotations\": {\"quorate/cordoned\": $2}}}"
 }
 
+# The annotation outlives "kubectl uncordon", so a cordon is Quorate's only if one manager has set both fields.
 end_drain() {
-  marked=$(kube get node "$node_name" -o 'jsonpath={.metadata.annotations.quorate/cordoned}')
-  if [ -n "$marked" ]; then
+  managed=$(kube get node "$node_name" --show-managed-fields \
+    -o 'jsonpath={range .metadata.managedFields[*]}{.fieldsV1}{"\n"}{end}')
+  if printf '%s\n' "$managed" | grep -q '"f:quorate/cordoned".*"f:unschedulable"'; then
     set_cordon false null
   else
     echo "Quorate has not cordoned $node_name, and leaves it as it is."
