@@ -194,6 +194,37 @@ test_cordon_of_the_operator_stays() {
   kubectl uncordon worker-1
 }
 
+# No kubelet or controller runs, so the tests write each status.
+set_ready() { # pod status
+  kubectl patch pod "$1" --subresource status --type merge -p "status: {phase: Running, conditions: [{type: Ready, status: '$2'}]}"
+}
+
+add_pod() { # name, app, kind of the owner, [further spec]
+  kubectl create -f - <<POD
+apiVersion: v1
+kind: Pod
+metadata: {name: $1, labels: {app: $2}, ownerReferences: [{apiVersion: apps/v1, kind: $3, name: $2, uid: "1", controller: true}]}
+spec: {nodeName: worker-1, terminationGracePeriodSeconds: 0, containers: [{name: c, image: none}], ${4-}}
+POD
+  set_ready "$1" True
+}
+
+test_daemon_sets_come_back() {
+  node_name=worker-1
+  for name in network broken; do
+    kubectl create deployment "$name" --image none --dry-run=client -o json |
+      jq '.kind = "DaemonSet" | del(.spec.replicas, .spec.strategy)' | kubectl create -f -
+    add_pod "$name" "$name" DaemonSet
+  done
+  set_ready broken False
+  succeeds drain_for_work
+  set_ready network False
+  refuses 'worker-1: default/network\. ' daemon_sets_are_back
+  set_ready network True
+  succeeds eval 'daemon_sets_are_back; end_drain'
+  kubectl delete pod --all
+}
+
 enter_namespaces "$@"
 start_control_plane "$1"
 shift

@@ -96,6 +96,7 @@ poll:
         ($health | del(.expired) | to_entries | sort_by(.key)[] | select(.value != "ok") | "The \(.key) is not healthy: \({text: .value} | why)"),
         (select($own.status == null) | "The node cannot be read at \($settings.api_url): \(.node | why)"),
         (select($conditions.Ready.status != "True") | "Kubernetes reports the node as not ready: \($conditions.Ready.message)"),
+        ($conditions.NetworkUnavailable | select(.status == "True") | "The network of its pods is unavailable: \(.message // .reason)"),
         (select($own.status.nodeInfo.bootID != .boot.text) | "The kubelet has not reported since the host started."),
         (select($plane and ($versions | length) < 2) | "The API server did not report its version.")][0]) as $reason
     | if $settings.node_name == "" then {ready: false, unknown: "No node of kubeadm was found on this host. It needs /etc/kubernetes/kubelet.conf and openssl."}
@@ -121,7 +122,7 @@ poll:
                     | {id: "store-unreachable", effect: "degraded", text: "The health of etcd cannot be verified: \($etcd_fault)"})],
         warnings: [(select($own.spec.unschedulable) | "The node is cordoned, so it gets no new pods."),
                    (select($etcd_works) | $external[] | select(.value != "ok") | "The etcd member \(.key) is not healthy."),
-                   ($conditions[] | select(.status == "True" and (.type | test("Pressure$|^NetworkUnavailable$"))) | "\(.type): \(.message)")],
+                   ($conditions[] | select(.status == "True" and (.type | test("Pressure$"))) | "\(.type): \(.message)")],
         figures: [{title: "Database size", value: $status.dbSize, unit: "bytes"}],
         words: {serving: "Serving the Kubernetes API"}}
       end
@@ -317,7 +318,11 @@ actions:
   end-drain:
     title: Uncordon the node
     host: any control-plane
-    run: end_drain; eventually 120 budgets_have_recovered || true
+    run: |
+      daemon_seconds=300 budget_seconds=120
+      eventually "$daemon_seconds" daemon_sets_are_back
+      end_drain
+      eventually "$budget_seconds" budgets_have_recovered || true
     takes-node-away: false
     repeatable: true
 

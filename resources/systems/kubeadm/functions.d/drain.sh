@@ -67,8 +67,27 @@ check_drain() (
   [ -z "$refused" ] || die "$(echo "$refused" | tail -n 1)"
 )
 
+# Prints NAMESPACE/NAME for each DaemonSet whose pod on the node is not ready.
+unready_daemon_sets() (
+  pods=$(kube get pods -A --field-selector "spec.nodeName=$node_name" -o go-template='{{range $pod := .items}}{{
+    range .metadata.ownerReferences}}{{if eq .kind "DaemonSet"}}{{$pod.metadata.namespace}}/{{.name}} {{
+    range $pod.status.conditions}}{{if eq .type "Ready"}}{{.status}}{{end}}{{end}}{{"\n"}}{{end}}{{end}}{{end}}') || exit
+  printf '%s\n' "$pods" | awk 'NF && $2 != "True" { print $1 }'
+)
+
+daemon_sets_are_back() (
+  before=$(kube get node "$node_name" -o 'jsonpath={.metadata.annotations.quorate/unready-before}') || exit
+  [ -n "$before" ] || exit 0
+  now=$(unready_daemon_sets) || exit
+  lost=$(printf '%s\n' "$now" | grep -vxF "$(printf '%s\n' $before)" | joined)
+  [ -z "$lost" ] || die "These DaemonSets are no longer ready on $node_name: $lost." \
+    "Repair them, or remove the node's annotation quorate/unready-before to go on without them."
+)
+
 # A node that was cordoned before stays so afterwards.
 drain_for_work() {
+  unready=$(unready_daemon_sets)
+  kube annotate node "$node_name" --overwrite "quorate/unready-before=$(echo "${unready:-none}" | xargs)"
   cordoned=$(kube get node "$node_name" -o 'jsonpath={.spec.unschedulable}')
   [ "$cordoned" = true ] || set_cordon true "\"$(date -u +%FT%TZ)\""
   evict_pods --timeout "${drain_seconds}s" && return
@@ -87,6 +106,7 @@ set_cordon() {
 
 # The annotation outlives "kubectl uncordon", so a cordon is Quorate's only if one manager has set both fields.
 end_drain() {
+  kube annotate node "$node_name" quorate/unready-before-
   managed=$(kube get node "$node_name" --show-managed-fields \
     -o 'jsonpath={range .metadata.managedFields[*]}{.fieldsV1}{"\n"}{end}')
   if printf '%s\n' "$managed" | grep -q '"f:quorate/cordoned".*"f:unschedulable"'; then
