@@ -225,6 +225,18 @@ test_daemon_sets_come_back() {
   kubectl delete pod --all
 }
 
+expire() { # name
+  sed 's/^etcd:/certificateValidityPeriod: 1s\n&/' "$place/config.yaml" | kubeadm certs renew "$1" --config /dev/stdin
+  await call has_expired "/etc/kubernetes/$1"
+}
+
+test_expired_with_external_etcd() {
+  expire controller-manager.conf
+  succeeds check_static_pods
+  succeeds renew_expired
+  prints '' expired_certificates
+}
+
 enter_namespaces "$@"
 start_control_plane "$1"
 shift

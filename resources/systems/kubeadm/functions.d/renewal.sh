@@ -9,6 +9,32 @@ restart_static_pod() (
   eventually "$patience_seconds" static_pod_pid "$1" || die "The pod of $1 has not started again."
 )
 
+# kubeadm cannot read the cluster's configuration once the certificates have expired. It takes the names in a
+# certificate from the old one.
+default_configuration() { kubeadm config print init-defaults | sed "s|^certificatesDir:.*|certificatesDir: $pki|"; }
+
+# FILE. Prints kubeadm's name for it. Fails unless this host has the key of its CA.
+renewable_name() (
+  name=$(printf '%s\n' "${1#"$pki"/}" | sed 's|^etcd/|etcd-|; s|.*/||; s/\.crt$//')
+  case $name in
+    etcd-* | apiserver-etcd-client) authority=etcd/ca ;;
+    front-proxy-client) authority=front-proxy-ca ;;
+    apiserver | apiserver-kubelet-client | *.conf) authority=ca ;;
+    *) exit 1 ;;
+  esac
+  [ -e "$pki/$authority.key" ] && echo "$name"
+)
+
+# FILE… "kubeadm certs renew all" would decide by the configuration whether etcd's files are among them.
+renew_by_name() (
+  for file; do
+    name=$(renewable_name "$file") || continue
+    before=$(read_certificate "$file" -serial) || exit
+    default_configuration | kubeadm certs renew "$name" --config /dev/stdin || exit
+    [ "$(read_certificate "$file" -serial)" != "$before" ] || die "kubeadm has not renewed $file."
+  done
+)
+
 renew_and_restart() (
   patience_seconds=360
   save_configuration "renewal-$(date -u +%FT%H%M%S)"
@@ -39,7 +65,7 @@ prove_certificates() (
 # A kubelet renews its own certificate only while that is valid.
 renew_kubelet_certificate() (
   umask 077
-  made=$(printf '%s\n' "$configuration" |
+  made=$(default_configuration |
     kubeadm kubeconfig user --config /dev/stdin --org system:nodes --client-name "system:node:$node_name") || exit
   pem=/var/lib/kubelet/pki/kubelet-client-$(date -u +%Y-%m-%d-%H-%M-%S).pem \
   current=/var/lib/kubelet/pki/kubelet-client-current.pem
@@ -58,9 +84,7 @@ renew_expired() (
   }
   [ -z "$(external_authorities)" ] || die "The CA is external, so kubeadm cannot renew the certificates."
   save_configuration "renewal-$(date -u +%FT%H%M%S)"
-  # kubeadm cannot read the cluster's configuration now. It takes the names from the old certificates.
-  configuration=$(kubeadm config print init-defaults | sed "s|^certificatesDir:.*|certificatesDir: $pki|")
-  printf '%s\n' "$configuration" | kubeadm certs renew all --config /dev/stdin
+  renew_by_name $(leaf_certificates)
   ! has_expired "$(kubelet_certificate)" || renew_kubelet_certificate
   service_restart # which also ends the back-off of the components that have been failing
   for name in controller-manager scheduler; do
