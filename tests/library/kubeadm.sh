@@ -237,6 +237,16 @@ test_expired_with_external_etcd() {
   prints '' expired_certificates
 }
 
+test_renewal_leaves_nothing_out() {
+  succeeds renew_all
+  refuses "key for $pki/apiserver-etcd-client.crt (valid until [^,]*$" check_all_renewable
+  cp "$place/etcd-pki/etcd/ca.key" "$pki/etcd"
+  succeeds renew_all
+  rm "$pki/etcd/ca.key"
+  succeeds check_all_renewable
+  restore_files
+}
+
 enter_namespaces "$@"
 start_control_plane "$1"
 shift

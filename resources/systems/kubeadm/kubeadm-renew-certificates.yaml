@@ -29,3 +29,7 @@ steps:
         - {do: run, action: hand-over, when: leader, title: Move the leadership to another member, expected: 2 s, limit: 5 min}
         - {do: run, action: renew, title: "Renew, restart and verify", expected: 1 min, limit: 30 min}
         - {do: wait-back, title: Wait until the node is healthy, expected: 10 s, limit: 10 min}
+  - on-nodes:
+      kinds: [control-plane]
+      steps:
+        - {do: run, action: all-renewed, title: Check that no certificate was left out, expected: 1 s, limit: 2 min}

@@ -266,6 +266,12 @@ preflight:
       Create requests with "kubeadm certs generate-csr", and have your CA sign them. Then install them on one control
       plane at a time, and reboot it with Quorate.
     before: [renew]
+  foreign-certificates:
+    title: Certificates that kubeadm cannot renew
+    run: '[ -z "$(external_authorities)" ] || not_applicable; check_all_renewable'
+    cure: The run renews the others, and then stops until these are replaced.
+    before: [renew]
+    severity: info
   valid-ca:
     title: No CA has expired
     run: certificates_valid "$pki"/*ca.crt "$ca_file"
@@ -353,6 +359,7 @@ actions:
 
   renew-expired: {run: renew_expired, takes-node-away: false, repeatable: true}
   renew: {run: renew_and_restart, check: prove_certificates, repeatable: true}
+  all-renewed: {run: check_all_renewable, takes-node-away: false, repeatable: true}
 
 procedures:
   all:

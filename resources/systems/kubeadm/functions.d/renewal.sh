@@ -35,10 +35,30 @@ renew_by_name() (
   done
 )
 
+# Prints "FILE SERIAL" for each.
+leaf_serials() { for file in $(leaf_certificates); do echo "$file $(read_certificate "$file" -serial)"; done; }
+
+renew_all() (
+  old=$(leaf_serials)
+  kubeadm certs renew all || exit
+  renew_by_name $(leaf_serials | grep -xF "$old" | cut -d ' ' -f 1)
+)
+
+# A certificate that kubeadm cannot sign needs no renewal if it lasts almost as long as kubeadm's year.
+check_all_renewable() (
+  days_min=330
+  left=$(for file in $(leaf_certificates); do
+    ! renewable_name "$file" >/dev/null || continue
+    read_certificate "$file" -checkend $((days_min * 24 * 3600)) | grep -q 'will not expire' ||
+      echo "$file (valid until $(observe read_certificate "$file" -enddate | cut -d = -f 2))"
+  done | joined)
+  [ -z "$left" ] || die "kubeadm lacks the CA's key for $left. Have that CA issue a new certificate, and install it."
+)
+
 renew_and_restart() (
   patience_seconds=360
   save_configuration "renewal-$(date -u +%FT%H%M%S)"
-  kubeadm certs renew all
+  renew_all
   sync -f "$pki"
   for name in $(static_pods); do
     [ "$name" != etcd ] || etcd_can_stop
