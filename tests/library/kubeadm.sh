@@ -247,6 +247,17 @@ test_renewal_leaves_nothing_out() {
   restore_files
 }
 
+test_renewal_restarts_kube_vip() {
+  add_static_pod kube-vip /etc/kubernetes/admin.conf
+  add_static_pod events "$pki"
+  run_static_pod kube-vip
+  refuses "restarted: $manifests/events.yaml\.$" check_certificate_users
+  expire admin.conf
+  succeeds renew_expired
+  expect_restarted kube-vip
+  rm "$manifests/kube-vip.yaml" "$manifests/events.yaml"
+}
+
 enter_namespaces "$@"
 start_control_plane "$1"
 shift

@@ -272,6 +272,12 @@ preflight:
     cure: The run renews the others, and then stops until these are replaced.
     before: [renew]
     severity: info
+  certificate-users:
+    title: Pods that may keep the old certificates
+    run: check_certificate_users
+    cure: Restart them after the renewal, on one host at a time.
+    before: [renew]
+    severity: info
   valid-ca:
     title: No CA has expired
     run: certificates_valid "$pki"/*ca.crt "$ca_file"

@@ -55,6 +55,32 @@ check_all_renewable() (
   [ -z "$left" ] || die "kubeadm lacks the CA's key for $left. Have that CA issue a new certificate, and install it."
 )
 
+# file|folder. Prints the manifests of other static pods that mount a renewed file itself, or a folder with one.
+manifests_mounting() (
+  for manifest in /etc/kubernetes/manifests/*; do
+    [ -f "$manifest" ] || continue
+    ! static_pods | grep -qxF "$(basename "$manifest" .yaml)" || continue
+    flatten_file "$manifest" | sed -n 's/^spec\.volumes\.[0-9]*\.hostPath\.path=//p' | while read -r path; do
+      for file in $(leaf_certificates); do
+        case $1:$file in "file:$path" | "folder:${path%/}"/*) printf '%s\n' "$manifest" ;; esac
+      done
+    done
+  done | uniq
+)
+
+# Such a pod, like kube-vip, reads the file only at its start. One that mounts a whole folder may be a second etcd,
+# whose quorum Quorate does not know.
+restart_certificate_users() {
+  manifests_mounting file | while read -r manifest; do
+    ! static_pod_pid "$manifest" >/dev/null || restart_static_pod "$manifest" || exit
+  done
+}
+
+check_certificate_users() (
+  others=$(manifests_mounting folder | joined)
+  [ -z "$others" ] || die "These static pods mount a folder with certificates, and will not be restarted: $others."
+)
+
 renew_and_restart() (
   patience_seconds=360
   save_configuration "renewal-$(date -u +%FT%H%M%S)"
@@ -65,6 +91,7 @@ renew_and_restart() (
     restart_static_pod "/etc/kubernetes/manifests/$name.yaml"
     eventually "$patience_seconds" components_are_healthy
   done
+  restart_certificate_users
 )
 
 # The controller manager and the scheduler present theirs as clients, and read them only when they start.
@@ -110,4 +137,5 @@ renew_expired() (
   for name in controller-manager scheduler; do
     case $expired in */$name.conf*) end_static_pod "/etc/kubernetes/manifests/kube-$name.yaml" ;; esac
   done
+  restart_certificate_users
 )
