@@ -258,6 +258,14 @@ test_renewal_restarts_kube_vip() {
   rm "$manifests/kube-vip.yaml" "$manifests/events.yaml"
 }
 
+test_config_map_in_any_style() {
+  text=$(printf '%s\n' 'a: 1 ' 'b:' '  c: "<x>=\n\\" # ä')
+  kubectl -n kube-system create configmap edited --save-config --from-literal a=other --from-literal "key=$text"
+  prints "$text" config_map edited key
+  refuses 'cannot be read' config_map edited name
+  succeeds eval 'check_manifests; check_kubelet_settings'
+}
+
 enter_namespaces "$@"
 start_control_plane "$1"
 shift

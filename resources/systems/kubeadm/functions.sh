@@ -57,12 +57,11 @@ own_api() {
     /etc/kubernetes/manifests/kube-apiserver.yaml
 }
 
-# NAME KEY. Every node may read kubeadm's ConfigMaps.
+# NAME KEY. Every node may read kubeadm's ConfigMaps. json_flatten would join the lines, so they become a list first.
 config_map() {
-  observe api_get "$api_url/api/v1/namespaces/kube-system/configmaps/$1" -f -m 10 --retry 2 \
-    -H 'Accept: application/yaml' |
-    awk -v key="  $2: |" '!/^(    |$)/ { inside = index($0, key) == 1; next } inside { print substr($0, 5) }' |
-    grep . ||
+  observe api_get "$api_url/api/v1/namespaces/kube-system/configmaps/$1?pretty=false" -f -m 10 --retry 2 |
+    sed -En 's/\\\\/\\u005c/g; s/\\"/\\u0022/g; s/.*"data":[{]("[^"]*":"[^"]*",)*"'"$2"'":("[^"]*").*/[\2]/p' |
+    sed 's/\\r//g; s/\\n/","/g' | json_flatten | cut -d = -f 2- | grep . ||
     fail_unknown "The ConfigMap $1 cannot be read."
 }
 
