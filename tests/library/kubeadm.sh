@@ -266,6 +266,53 @@ test_config_map_in_any_style() {
   succeeds eval 'check_manifests; check_kubelet_settings'
 }
 
+add_budget() { # name, selector, allowed disruptions
+  printf '%s\n' 'apiVersion: policy/v1' 'kind: PodDisruptionBudget' "metadata: {name: $1}" "spec: {minAvailable: 1, selector: $2}" | kubectl create -f -
+  kubectl patch pdb "$1" --subresource status --type merge \
+    -p "status: {observedGeneration: 1, disruptionsAllowed: $3, currentHealthy: $(($3 + 1)), expectedPods: $(($3 + 1)), desiredHealthy: 1}"
+}
+
+test_selectors_of_budgets() {
+  node_name=worker-1
+  add_pod web web ReplicaSet
+  add_budget all '{}' 0
+  add_budget none null 0
+  add_budget prefix '{matchLabels: {app: we}}' 0
+  add_budget in '{matchExpressions: [{key: app, operator: In, values: [a, web]}, {key: b, operator: DoesNotExist}]}' 0
+  add_budget not-in '{matchExpressions: [{key: app, operator: NotIn, values: [web]}]}' 0
+  add_budget exists '{matchExpressions: [{key: app, operator: Exists}, {key: b, operator: NotIn, values: [web]}]}' 0
+  prints 'default/all, default/exists, default/in' eval 'tight_budgets "$(evictable_pods)" | cut -d " " -f 1 | joined'
+  kubectl delete pod,pdb --all
+}
+
+test_budgets_that_block() {
+  node_name=worker-1 lifted_budgets='*/instance-manager-*'
+  for name in a b; do add_pod "$name" free ReplicaSet; done
+  add_budget free '{matchLabels: {app: free}}' 1
+  succeeds check_drain
+  add_pod storage storage InstanceManager
+  add_budget instance-manager-1 '{matchLabels: {app: storage}}' 0
+  refuses 'owners lift these budgets: default/instance-manager-1' check_drain
+  add_pod db db StatefulSet
+  add_budget db '{matchLabels: {app: db}}' 0
+  for name in c d; do add_pod "$name" pinned ReplicaSet 'nodeSelector: {kubernetes.io/hostname: worker-1}'; done
+  add_budget pinned '{matchLabels: {app: pinned}}' 1
+  refuses 'drain: default/db allows no disruption, default/pinned needs its pods to move, but no other node takes them\.' check_drain
+  refuses 'pods remain: .*default/storage\. .*default/instance-manager-1 allows no' drain_for_work
+  equal "$(cordon_of worker-1)" ''
+  kubectl delete pod,pdb --all
+}
+
+test_pod_that_is_stuck() {
+  node_name=worker-1
+  add_pod stuck stuck ReplicaSet
+  kubectl patch pod stuck -p 'metadata: {finalizers: [example.org/never]}'
+  kubectl delete pod stuck --wait=false
+  succeeds check_drain
+  refuses 'stuck terminating: default/stuck' eval 'date() { command date -d "10 minutes" "$@"; }; check_drain'
+  kubectl patch pod stuck -p 'metadata: {finalizers: null}'
+}
+
 enter_namespaces "$@"
 start_control_plane "$1"
 shift

@@ -8,63 +8,124 @@ evict_pods() {
     --grace-period "${grace_seconds:--1}" "$@"
 }
 
-# Prints "NAMESPACE NAME ALLOWED MISSING SELECTOR" for each disruption budget.
+# Prints "budget NAMESPACE NAME ALLOWED MISSING TERM…" for each. A term is KEY:OPERATOR:,VALUE,…
 budgets() {
-  observe_list kube get poddisruptionbudgets -A \
-    -o go-template='{{range .items}}{{if .spec.selector}}{{.metadata.namespace}} {{.metadata.name}} {{
-    .status.disruptionsAllowed}} {{lt .status.currentHealthy .status.expectedPods}} !quorate/none{{
-    range $key, $value := .spec.selector.matchLabels}},{{$key}}={{$value}}{{end}}{{
-    range .spec.selector.matchExpressions}},{{if eq .operator "DoesNotExist"}}!{{end}}{{.key}}{{if .values}} {{
-    if eq .operator "NotIn"}}not{{end}}in ({{range $at, $value := .values}}{{if $at}},{{end}}{{$value}}{{end}}){{
-    end}}{{end}}{{"\n"}}{{end}}{{end}}'
+  observe_list kube get poddisruptionbudgets -A -o go-template='{{range .items}}{{
+    if ne (printf "%T" .spec.selector) "<nil>"}}budget {{.metadata.namespace}} {{.metadata.name}} {{
+    .status.disruptionsAllowed}} {{lt .status.currentHealthy .status.expectedPods}}{{
+    range $key, $value := .spec.selector.matchLabels}} {{$key}}:In:,{{$value}},{{end}}{{
+    range .spec.selector.matchExpressions}} {{.key}}:{{.operator}}:,{{range .values}}{{.}},{{end}}{{end}}{{
+    "\n"}}{{end}}{{end}}'
 }
 
-# NODE-SELECTOR TOLERATED-KEYS. Affinities and resources are left to the scheduler.
+# Prints "pod NAMESPACE NAME OWNER PHASE DELETION ,LABEL,… ,NODE-SELECTOR,… ,TOLERATED-KEY,…" for each pod that a drain
+# would evict.
+evictable_pods() {
+  observe_list kube get pods -A --field-selector "spec.nodeName=$node_name" -o go-template='{{range .items}}pod {{
+    .metadata.namespace}} {{.metadata.name}} -{{range .metadata.ownerReferences}}{{.kind}}{{end}} {{.status.phase}} {{
+    or .metadata.deletionTimestamp "-"}} ,{{range $key, $value := .metadata.labels}}{{$key}}={{$value}},{{end}} ,{{
+    range $key, $value := .spec.nodeSelector}}{{$key}}={{$value}},{{end}} ,{{
+    range .spec.tolerations}}{{or .key "*"}},{{end}}{{"\n"}}{{end}}' | awk '$4 != "-DaemonSet" && $4 != "-Node"'
+}
+
+# NODE-SELECTOR TOLERATED-KEYS, as above. Affinities and resources are left to the scheduler.
 has_other_node() {
-  observe_list kube get nodes -l "$1" -o go-template='{{range .items}}{{.metadata.name}}{{range .spec.taints}}{{
-    if ne .effect "PreferNoSchedule"}} {{.key}}{{end}}{{end}}{{"\n"}}{{end}}' |
-    awk -v own="$node_name" -v tolerated=" $2 " '
+  observe_list kube get nodes -l "!quorate/none${1%,}" -o go-template='{{range .items}}{{.metadata.name}}{{
+    range .spec.taints}}{{if ne .effect "PreferNoSchedule"}} {{.key}}{{end}}{{end}}{{"\n"}}{{end}}' |
+    awk -v own="$node_name" -v tolerated="$2" '
       $1 != own {
-        for (n = 2; n <= NF; n++) if (!index(tolerated, " " $n " ") && !index(tolerated, " * ")) next
+        for (n = 2; n <= NF; n++) if (!index(tolerated, "," $n ",") && !index(tolerated, ",*,")) next
         found = 1
       }
       END { exit !found }'
 }
 
-# A dry run evicts each pod by itself, so it misses a budget that waits for a pod which no other node can take.
+# PODS. Prints "NAMESPACE/NAME ALLOWED NODE-SELECTOR TOLERATED-KEYS POD…" for each budget that covers more of them
+# than it lets go at once.
+tight_budgets() {
+  printf '%s\n' "$1" "$(budgets)" | awk '
+    function selects(labels,  n, term, at, value, has) {
+      for (n = 6; n <= NF; n++) {
+        split($n, term, ":")
+        at = index(labels, "," term[1] "=")
+        value = substr(labels, at + length(term[1]) + 2)
+        sub(/,.*/, "", value)
+        has = at && (term[2] ~ /Exist/ || index(term[3], "," value ","))
+        if (has == (term[2] ~ /Not/)) return 0
+      }
+      return 1
+    }
+    $1 == "pod" && $5 == "Running" && $6 == "-" { pods[++count] = $0 }
+    $1 == "budget" {
+      names = ""
+      for (covered = n = 0; n++ < count;) {
+        split(pods[n], pod, " ")
+        if (pod[2] != $2 || !selects(pod[7])) continue
+        names = (covered++ ? names : pod[8] " " pod[9]) " " $2 "/" pod[3]
+      }
+      if (covered > $4) print $2 "/" $3, $4, names
+    }'
+}
+
+# NAMESPACE/NAME
+is_lifted_budget() (
+  set -f
+  for pattern in ${lifted_budgets-}; do
+    # shellcheck disable=SC2254 # it is a pattern
+    case $1 in $pattern) exit 0 ;; esac
+  done
+  exit 1
+)
+
+# TIGHT-BUDGETS REFUSED-PODS. A budget may let a pod go that is not ready, so the API server's refusal decides. A dry
+# run evicts each pod by itself, and so misses a budget that waits for a pod which no other node can take.
 blocking_budgets() {
-  budgets | while read -r namespace name allowed _ selector; do
-    pods=$(observe_list kube get pods -n "$namespace" -l "$selector" \
-      --field-selector "spec.nodeName=$node_name,status.phase=Running" -o go-template='{{
-      range .items}}{{range .metadata.ownerReferences}}{{.kind}}{{else}}-{{end}} !quorate/none{{
-      range $key, $value := .spec.nodeSelector}},{{$key}}={{$value}}{{end}}{{
-      range .spec.tolerations}} {{or .key "*"}}{{end}}{{"\n"}}{{end}}' |
-      grep -v '^DaemonSet \|^Node ') || continue
+  printf '%s\n' "$1" | grep . | while read -r name allowed wanted tolerated covered; do
+    ! is_lifted_budget "$name" || continue
     if [ "$allowed" = 0 ]; then
-      [ -z "$refused" ] || echo "$namespace/$name allows no disruption"
-    elif [ "$(echo "$pods" | wc -l)" -gt "$allowed" ] && ! echo "$pods" | {
-      read -r _ wanted tolerated
-      has_other_node "$wanted" "$tolerated"
-    }; then
-      echo "$namespace/$name needs its pods to move, but no other node takes them"
+      ! printf '%s\n' $covered | grep -qxF "$2" || echo "$name allows no disruption"
+    elif ! has_other_node "$wanted" "$tolerated"; then
+      echo "$name needs its pods to move, but no other node takes them"
     fi
   done
 }
 
+# Passes on the lines of those tight budgets that their owners lift.
+lifted_among() { while read -r name rest; do ! is_lifted_budget "$name" || echo "$name $rest"; done; }
+
+# PODS. The time of a deletion already includes the pod's grace period.
+stuck_pods() (
+  overdue_seconds=300
+  limit=$(date -ud "@$(($(date +%s) - overdue_seconds))" +%FT%TZ)
+  printf '%s\n' "$1" | awk -v limit="$limit" 'NF && $6 != "-" && $6 < limit { print $2 "/" $3 }' | joined
+)
+
 check_drain() (
   patience_seconds=15
   observe kube get node "$node_name" >/dev/null
-  refused=$(evict_pods --dry-run=server --timeout "${patience_seconds}s" 2>&1) && refused=''
-  unmanaged=$(echo "$refused" | sed -n 's/^cannot delete .*--force to override): //p' | joined)
-  with_data=$(echo "$refused" | sed -n 's/^cannot delete .*emptydir-data to override): //p' | joined)
+  said=$(evict_pods --dry-run=server --timeout "${patience_seconds}s" 2>&1) && said=''
+  unmanaged=$(echo "$said" | sed -n 's/^cannot delete .*--force to override): //p' | joined)
+  with_data=$(echo "$said" | sed -n 's/^cannot delete .*emptydir-data to override): //p' | joined)
+  refused=$(echo "$said" | sed -n '/will retry/d; s|^error when evicting pods/"\([^"]*\)" -n "\([^"]*\)".*|\2/\1|p')
   [ -z "$unmanaged" ] ||
     echo "Nothing would recreate these pods: $unmanaged. To delete them, set unmanaged-too to true."
   [ -z "$with_data" ] ||
     echo "These pods would lose their emptyDir data: $with_data. To accept that, set local-data-too to true."
-  blocking=$(blocking_budgets | joined)
+  pods=$(evictable_pods)
+  tight=$(tight_budgets "$pods")
+  blocking=$(blocking_budgets "$tight" "$refused" | joined)
   [ -z "$blocking" ] || die "A disruption budget blocks the drain: $blocking."
+  stuck=$(stuck_pods "$pods")
+  [ -z "$stuck" ] ||
+    die "The drain would wait for these pods, which are stuck terminating: $stuck. Check their finalizers."
   [ -z "$unmanaged$with_data" ] || exit 1
-  [ -z "$refused" ] || die "$(echo "$refused" | tail -n 1)"
+  [ -n "$said" ] || exit 0
+  lifted=$(echo "$tight" | lifted_among)
+  if [ -z "$refused" ] || echo "$refused" | grep -qvxF "$(echo "$lifted" | cut -d ' ' -f 5- | tr ' ' '\n')"; then
+    die "$(echo "$said" | tail -n 1)"
+  fi
+  not_verified "The drain will wait until their owners lift these budgets:" \
+    "$(echo "$lifted" | cut -d ' ' -f 1 | joined)."
 )
 
 # Prints NAMESPACE/NAME for each DaemonSet whose pod on the node is not ready.
@@ -91,11 +152,11 @@ drain_for_work() {
   cordoned=$(kube get node "$node_name" -o 'jsonpath={.spec.unschedulable}')
   [ "$cordoned" = true ] || set_cordon true "\"$(date -u +%FT%TZ)\""
   evict_pods --timeout "${drain_seconds}s" && return
+  pods=$(evictable_pods)
   end_drain
-  die "The node could not be drained within $drain_seconds s. $(
-    refused=yes
-    blocking_budgets | joined
-  )"
+  left=$(echo "$pods" | awk 'NF { print $2 "/" $3 }')
+  die "The node could not be drained within $drain_seconds s. These pods remain: $(echo "${left:-none}" | joined)." \
+    "$(lifted_budgets='' && blocking_budgets "$(tight_budgets "$pods")" "$left" | joined)"
 }
 
 # UNSCHEDULABLE ANNOTATION, as JSON
@@ -118,5 +179,5 @@ end_drain() {
 
 budgets_have_recovered() {
   budgets |
-    awk '$3 == 0 && $4 == "true" { print "The budget " $1 "/" $2 " still lacks pods."; lacks = 1 } END { exit lacks }'
+    awk '$4 == 0 && $5 == "true" { print "The budget " $2 "/" $3 " still lacks pods."; lacks = 1 } END { exit lacks }'
 }
