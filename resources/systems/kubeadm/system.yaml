@@ -93,6 +93,7 @@ poll:
     | [$own.status.nodeInfo.kubeletVersion, (.api.json | objects.gitVersion) | values | number] as $versions
     | ([(select($expired != "") | $expired | split(", ")
          | if length == 1 then "The certificate \(.[0]) has expired." else "\(length) certificates have expired." end),
+        ($health.kubelet | values | select(. != "ok") | "The kubelet is not healthy: \({text: .} | why)"),
         (select($plane and ($votes | not)) | "etcd is not healthy: \($etcd_fault)"),
         ($health | del(.expired) | to_entries | sort_by(.key)[] | select(.value != "ok") | "The \(.key) is not healthy: \({text: .value} | why)"),
         (select($own.status == null) | "The node cannot be read at \($settings.api_url): \(.node | why)"),
