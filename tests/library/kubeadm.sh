@@ -313,6 +313,14 @@ test_pod_that_is_stuck() {
   kubectl patch pod stuck -p 'metadata: {finalizers: null}'
 }
 
+edit_cluster() { kubectl -n kube-system get configmap kubeadm-config -o yaml | sed "$1" | kubectl replace -f -; }
+
+test_flag_only_in_the_config_map() {
+  edit_cluster 's/controllerManager: {}/controllerManager: {extraArgs: [{name: v, value: "2"}]}/'
+  refuses 'from the ConfigMap .* kube-controller-manager --v\. Remove them there' check_manifests
+  edit_cluster 's/controllerManager: .*/controllerManager: {}/'
+}
+
 enter_namespaces "$@"
 start_control_plane "$1"
 shift

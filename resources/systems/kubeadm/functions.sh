@@ -363,7 +363,8 @@ check_manifests() (
   lost=$(lines_lost "$made" "$present" | grep -vE "$usual" | changed_names)
   [ -z "$lost" ] || die "kubeadm would overwrite these settings in /etc/kubernetes/manifests: $lost."
   added=$(lines_lost "$present" "$made" | grep '\.command=' | grep -vE "$usual" | changed_names)
-  [ -z "$added" ] || die "kubeadm would add these flags, which the manifests do not have now: $added."
+  [ -z "$added" ] || die "kubeadm would add these flags from the ConfigMap kubeadm-config or a patch: $added." \
+    "Remove them there, unless their values suit every control plane."
 )
 
 # FILE, in JSON or YAML

@@ -201,7 +201,7 @@ preflight:
   manifest-settings:
     title: The upgrade keeps the settings of the control plane
     run: check_manifests
-    cure: Add them to the ConfigMap kubeadm-config, or name a folder with patches in the setting patches.
+    cure: Keep what all control planes share in the ConfigMap kubeadm-config. For the values of one node, name a folder with patches in the setting patches.
     before: [upgrade-control-plane]
   kubelet-settings:
     title: The upgrade keeps the settings of the kubelet
