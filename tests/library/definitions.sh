@@ -133,6 +133,10 @@ STAND_INS
   done
   tag=latest
   refuses 'does not tell the version' check_etcd_step
+  running=3.5.21 tag=3.5.32-0
+  succeeds need_check check_etcd_pin
+  running=3.5.32
+  refuses 'pinned to 3.5.32-0' check_etcd_pin
 }
 
 test_kubeadm_platform() {

@@ -442,12 +442,17 @@ kubeadm_images() {
   printf '%s\n' "$configuration" | "$program" config images "$1" --config /dev/stdin
 }
 
-# The paths are those of the etcd definition. kubeadm never downgrades etcd.
 check_etcd_step() (
   [ "$etcd_place" = pod ] || not_applicable
-  now=$(etcd_field version) || fail_unknown "etcd did not report its version."
   next=$(cluster_setting etcd.local.imageTag)
   [ -n "$next" ] || next=$(with_next_kubeadm kubeadm_images list 2>/dev/null | sed -n 's|.*/etcd:||p')
+  etcd_can_step_to "$next"
+)
+
+# TAG, or nothing for kubeadm's own. The paths are those of the etcd definition. kubeadm never downgrades etcd.
+etcd_can_step_to() (
+  next=$1
+  now=$(etcd_field version) || fail_unknown "etcd did not report its version."
   case $next:$(minor_of "$target_version") in
     :2[2-9] | :3[0-3]) next=3.5 ;;
     :3[45]) next=3.6 ;;
@@ -464,6 +469,14 @@ check_etcd_step() (
   esac
   printf '%s\n' "$least" "$now" | sort -CV ||
     die "kubeadm would take etcd from $now to $next, which is safe only from $least on."
+)
+
+check_etcd_pin() (
+  [ "$etcd_place" = pod ] || not_applicable
+  tag=$(cluster_setting etcd.local.imageTag)
+  [ -n "$tag" ] || not_applicable
+  etcd_can_step_to '' 2>/dev/null || not_applicable
+  die "etcd is pinned to $tag, but can now take the step to kubeadm's own version."
 )
 
 # kubeadm does not ask the kubelet which runtime it uses.

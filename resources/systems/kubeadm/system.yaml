@@ -221,8 +221,14 @@ preflight:
   etcd-step:
     title: etcd supports the upgrade that kubeadm would make
     run: check_etcd_step
-    cure: Set etcd.local.imageTag in the ConfigMap kubeadm-config to the newest release of etcd's present minor version.
+    cure: Set etcd.local.imageTag in the ConfigMap kubeadm-config to the newest release of etcd's present minor version. Remove it before the upgrade after this one.
     before: [upgrade-control-plane]
+  etcd-pin:
+    title: A pin that keeps etcd from being upgraded
+    run: check_etcd_pin
+    cure: Unless you need that version, remove etcd.local.imageTag from the ConfigMap kubeadm-config before you start.
+    before: [kubeadm-checks]
+    severity: info
   test-job:
     title: kubeadm's test Job can run
     run: check_test_job
