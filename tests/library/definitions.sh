@@ -122,7 +122,7 @@ etcd_field() { echo "$running"; }
 cluster_setting() { echo "$tag"; }
 with_next_kubeadm() { :; }
 STAND_INS
-  etcd_place=pod target_version=1.34.3
+  etcd_place=pod etcd_upgrade=true target_version=1.34.3
   for step in 3.5.21:3.5.24-0 3.5.32: 3.6.5:3.5.21-0 3.4.13:v3.5.0 3.6.11:3.7.0-0; do
     running=${step%:*} tag=${step#*:}
     succeeds check_etcd_step

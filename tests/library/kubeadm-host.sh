@@ -99,7 +99,7 @@ start_servers() {
   add_node worker-1 192.0.2.12
   # kubeadm reads its own endpoint from the API server's mirror pod.
   kubectl create -f "$manifests/kube-apiserver.yaml" --dry-run=client -o json |
-    jq '.metadata.name += "-plane-1" | .spec = {nodeName: "plane-1", containers: [{name: "c", image: "none"}]}' | kubectl create -f -
+    jq '.metadata.name += "-plane-1" | .spec = {nodeName: "plane-1", containers: [.spec.containers[0] | {name, image}]}' | kubectl create -f -
   kubeadm init phase upload-config all --config config.yaml
   kubectl create clusterrolebinding nodes --clusterrole system:node --group system:nodes
 }

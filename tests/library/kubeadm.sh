@@ -239,7 +239,7 @@ test_expired_with_external_etcd() {
 
 test_renewal_leaves_nothing_out() {
   succeeds renew_all
-  refuses "key for $pki/apiserver-etcd-client.crt (valid until [^,]*$" check_all_renewable
+  refuses "key for $pki/apiserver-etcd-client.crt (valid until [^,]*)\. " check_all_renewable
   cp "$place/etcd-pki/etcd/ca.key" "$pki/etcd"
   succeeds renew_all
   rm "$pki/etcd/ca.key"
@@ -319,6 +319,20 @@ test_flag_only_in_the_config_map() {
   edit_cluster 's/controllerManager: {}/controllerManager: {extraArgs: [{name: v, value: "2"}]}/'
   refuses 'from the ConfigMap .* kube-controller-manager --v\. Remove them there' check_manifests
   edit_cluster 's/controllerManager: .*/controllerManager: {}/'
+}
+
+test_upgrade_configuration() {
+  target_version=$version
+  printf '%s\n' 'kind: UpgradeConfiguration' 'node: {skipPhases: [preflight, control-plane, kubelet-config, post-upgrade]}' \
+    'apply: {etcdUpgrade: false, certificateRenewal: false, skipPhases: [addon/coredns, bootstrap-token]}' >/etc/kubernetes/upgrade.yaml
+  discover
+  rm /etc/kubernetes/upgrade.yaml
+  succeeds eval 'upgrade_options apply | xargs'
+  says '^--etcd-upgrade=false --certificate-renewal=false .*=bootstrap-token$'
+  kubeadm init phase addon all --config "$place/config.yaml"
+  kubectl -n kube-system delete daemonset,deployment --all
+  succeeds eval 'for_kubeadm() { :; }; components_are_healthy() { :; }; upgrade_node'
+  equal "$(kubectl -n kube-system get daemonset,deployment -o name)" daemonset.apps/kube-proxy
 }
 
 enter_namespaces "$@"

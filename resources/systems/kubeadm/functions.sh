@@ -210,6 +210,9 @@ kubeadm_facts() (
       /^kind: *UpgradeConfiguration/ { wanted = 1 }
       END { if (wanted) print text }' "$file"
   done 2>/dev/null | yaml_flatten | awk -F = '/\.patches\.directory=/ { print "patches=" $2 }
+    /^(apply|node)\.etcdUpgrade=false/ { print "etcd-upgrade=false" }
+    /\.certificateRenewal=false/ { print "certificate-renewal=false" }
+    /\.skipPhases\./ && !skipped[$2]++ { print "skip-phases=" (phases = phases (phases ? "," : "") $2) }
     /\.ignorePreflightErrors\./ && !seen[$2]++ { print "ignore-preflight-errors=" (list = list (list ? "," : "") $2) }'
   {
     kubelet_certificate
@@ -443,7 +446,7 @@ kubeadm_images() {
 }
 
 check_etcd_step() (
-  [ "$etcd_place" = pod ] || not_applicable
+  [ "$etcd_place" = pod ] && [ "$etcd_upgrade" != false ] || not_applicable
   next=$(cluster_setting etcd.local.imageTag)
   [ -n "$next" ] || next=$(with_next_kubeadm kubeadm_images list 2>/dev/null | sed -n 's|.*/etcd:||p')
   etcd_can_step_to "$next"
@@ -727,6 +730,18 @@ kubeadm_checks() {
   run_kubeadm "$program" upgrade "$@" "v$target_version"
 }
 
+# apply|node. Both get the operator's refusals, because the last control plane upgrades the addons. "node" rejects the
+# phases that only "apply" has, and "apply" has none before 1.32.
+upgrade_options() (
+  [ "$etcd_upgrade" != false ] || echo --etcd-upgrade=false
+  [ "$certificate_renewal" != false ] || echo --certificate-renewal=false
+  for phase in $(echo "$skip_phases" | tr , ' '); do
+    case $1:$phase in node:upload-config* | node:bootstrap-token) continue ;; esac
+    [ "$1" = node ] || [ "$(minor_of "$target_version")" -ge 32 ] || continue
+    echo "--skip-phases=$phase"
+  done
+)
+
 # "apply" records the version in the cluster before it has finished, so a file remembers that it must be repeated.
 upgrade_node() (
   patience_seconds=300 unfinished=$QUORATE_DIR/kubeadm-applying
@@ -743,7 +758,7 @@ upgrade_node() (
     set -- apply "v$target_version" --yes
     touch "$unfinished" && sync "$unfinished"
   fi
-  run_kubeadm while_quorum_is_safe kubeadm upgrade "$@" ${patches:+--patches "$patches"}
+  run_kubeadm while_quorum_is_safe kubeadm upgrade "$@" $(upgrade_options "$1") ${patches:+--patches "$patches"}
   rm -f "$unfinished"
   sync -f /etc/kubernetes
 )

@@ -16,6 +16,9 @@ settings:
   - {id: lifted-budgets, title: Disruption budgets that their owners lift during a drain (patterns for NAMESPACE/NAME), default: "*/instance-manager-*"}
   - {id: patches, title: Folder with kubeadm's patches, default: ""}
   - {id: ignore-preflight-errors, title: Checks of kubeadm to ignore, default: ""}
+  - {id: skip-phases, title: Phases of kubeadm's upgrade to skip, default: ""}
+  - {id: etcd-upgrade, title: Let kubeadm upgrade etcd (true or false), default: "true"}
+  - {id: certificate-renewal, title: Let an upgrade renew the certificates (true or false), default: "true"}
   - {id: companion-packages, default: cri-tools kubernetes-cni}
   - {id: dnf-repository, title: Has no effect (the excludes of every repository are found), default: kubernetes}
   - {id: node-name, title: Name of the node in Kubernetes, default: ""}
@@ -45,7 +48,7 @@ discover:
     .facts as {$pairs, $text}
     | ([$text | splits("\n") | capture("^served=(?<key>\\S+) (?<value>\\S+)")] | from_entries) as $served
     | {found: ($pairs.kind != null),
-       settings: (($previous // {} | del(.patches, .["ignore-preflight-errors"]))
+       settings: (($previous // {} | del(.patches, .["ignore-preflight-errors", "skip-phases", "etcd-upgrade", "certificate-renewal"]))
          + ($pairs // {} | del(.certificate, .served, .missing) | with_entries(select(.value != "")))
          | if .["etcd-place"] == "service" and $previous["etcd-place"] == "pod" then .["etcd-place"] = "pod" else . end),
        certificates: [$text | splits("\n") | capture("^certificate=(?<file>.+)")

@@ -132,7 +132,8 @@ check_drain() (
 unready_daemon_sets() (
   pods=$(kube get pods -A --field-selector "spec.nodeName=$node_name" -o go-template='{{range $pod := .items}}{{
     range .metadata.ownerReferences}}{{if eq .kind "DaemonSet"}}{{$pod.metadata.namespace}}/{{.name}} {{
-    range $pod.status.conditions}}{{if eq .type "Ready"}}{{.status}}{{end}}{{end}}{{"\n"}}{{end}}{{end}}{{end}}') || exit
+    range $pod.status.conditions}}{{if eq .type "Ready"}}{{.status}}{{end}}{{end}}{{"\n"}}{{end}}{{end}}{{end}}') ||
+    exit
   printf '%s\n' "$pods" | awk 'NF && $2 != "True" { print $1 }'
 )
 
