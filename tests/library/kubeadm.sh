@@ -335,6 +335,14 @@ test_upgrade_configuration() {
   equal "$(kubectl -n kube-system get daemonset,deployment -o name)" daemonset.apps/kube-proxy
 }
 
+test_many_nodes() {
+  jq -n 'range(70) | {apiVersion: "v1", kind: "Node", metadata: {name: "a-\(.)", labels: {many: ""}},
+    status: {addresses: [{type: "InternalIP", address: "198.51.100.\(.)"}]}}' | kubectl create -f - >/dev/null
+  discover
+  equal "${members%% *} $unlisted" '192.0.2.11 8'
+  kubectl delete --raw '/api/v1/nodes?labelSelector=many' >/dev/null
+}
+
 enter_namespaces "$@"
 start_control_plane "$1"
 shift

@@ -177,11 +177,16 @@ control_plane_facts() {
     "scheduler-url=$(health_url kube-scheduler 10259)"
   served_certificates | sed 's/^/served=/'
   (identity=/etc/kubernetes/admin.conf api_get "$api_url/version" -f) >/dev/null 2>&1 || return 0
-  echo "members=$(node_addresses --request-timeout 5s |
-    awk -v own="$node_name" '$1 != own && NR <= 65 { print $2 }' | xargs)"
-  [ "$etcd_place" != elsewhere ] ||
-    node_addresses --request-timeout 5s -l node-role.kubernetes.io/control-plane |
-    awk 'END { if (NR) print "control-planes=" NR }'
+  members_max=64 # Quorate proposes no more than these
+  planes=$(node_addresses --request-timeout 5s -l node-role.kubernetes.io/control-plane) || return 0
+  workers=$(node_addresses --request-timeout 5s -l '!node-role.kubernetes.io/control-plane') || return 0
+  [ "$etcd_place" != elsewhere ] || [ -z "$planes" ] || echo "control-planes=$(echo "$planes" | wc -l)"
+  printf '%s\n' "$planes" "$workers" | awk -v own="$node_name" -v max="$members_max" '
+    NF > 1 && $1 != own && ++count <= max { list = list " " $2 }
+    END {
+      print "members=" substr(list, 2)
+      if (count > max) print "unlisted=" count - max
+    }'
 }
 
 # OPTION… Prints "NAME ADDRESS…" for each node.

@@ -49,12 +49,13 @@ discover:
     | ([$text | splits("\n") | capture("^served=(?<key>\\S+) (?<value>\\S+)")] | from_entries) as $served
     | {found: ($pairs.kind != null),
        settings: (($previous // {} | del(.patches, .["ignore-preflight-errors", "skip-phases", "etcd-upgrade", "certificate-renewal"]))
-         + ($pairs // {} | del(.certificate, .served, .missing) | with_entries(select(.value != "")))
+         + ($pairs // {} | del(.certificate, .served, .missing, .unlisted) | with_entries(select(.value != "")))
          | if .["etcd-place"] == "service" and $previous["etcd-place"] == "pod" then .["etcd-place"] = "pod" else . end),
        certificates: [$text | splits("\n") | capture("^certificate=(?<file>.+)")
          | .use = (.file | if test("ca\\.crt$") then "CA" else sub(".*/(?<folder>etcd)/"; "etcd-") | sub(".*/"; "") | sub("(-client-current)?\\.[a-z]+$"; "") end)
          | .served = [$served[.file] | values]],
-       problems: [$pairs.missing | values | "\(.) is not installed, so Kubernetes cannot be asked. Install it."]}
+       problems: [($pairs.missing | values | "\(.) is not installed, so Kubernetes cannot be asked. Install it."),
+                  ($pairs.unlisted | values | "The cluster has more workers than discovery lists (\(.) more). Name them too when you connect.")]}
 
 poll:
   answers:
