@@ -27409,10 +27409,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Das Upgrade erhält die Einstellungen der Control Plane</translation>
     </message>
     <message>
-        <source>Add them to the ConfigMap kubeadm-config, or name a folder with patches in the setting patches.</source>
-        <translation>Tragen Sie sie in die ConfigMap kubeadm-config ein, oder nennen Sie in der Einstellung patches einen Ordner mit Patches.</translation>
-    </message>
-    <message>
         <source>The upgrade keeps the settings of the kubelet</source>
         <translation>Das Upgrade erhält die Einstellungen des Kubelets</translation>
     </message>
@@ -27431,10 +27427,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>etcd supports the upgrade that kubeadm would make</source>
         <translation>etcd unterstützt das Upgrade, das kubeadm ausführen würde</translation>
-    </message>
-    <message>
-        <source>Set etcd.local.imageTag in the ConfigMap kubeadm-config to the newest release of etcd&apos;s present minor version.</source>
-        <translation>Setzen Sie etcd.local.imageTag in der ConfigMap kubeadm-config auf das neueste Release der aktuellen Minor-Version von etcd.</translation>
     </message>
     <message>
         <source>kubeadm&apos;s test Job can run</source>
@@ -28109,6 +28101,110 @@ Weitere Hilfe
     <message>
         <source>These security fixes are held back: %1. Each is held, pinned or excluded, or needs an upgrade of the product.</source>
         <translation>Diese Sicherheitsupdates werden zurückgehalten: %1. Jedes ist gesperrt, per Pinning festgelegt oder ausgeschlossen, oder es erfordert ein Upgrade des Produkts.</translation>
+    </message>
+    <message>
+        <source>Disruption budgets that their owners lift during a drain (patterns for NAMESPACE/NAME)</source>
+        <translation>Disruption Budgets, die ihre Besitzer beim Evakuieren aufheben (Muster für NAMESPACE/NAME)</translation>
+    </message>
+    <message>
+        <source>Phases of kubeadm&apos;s upgrade to skip</source>
+        <translation>Zu überspringende Phasen des Upgrades mit kubeadm</translation>
+    </message>
+    <message>
+        <source>Let kubeadm upgrade etcd (true or false)</source>
+        <translation>etcd durch kubeadm aktualisieren lassen (true oder false)</translation>
+    </message>
+    <message>
+        <source>Let an upgrade renew the certificates (true or false)</source>
+        <translation>Zertifikate beim Upgrade erneuern (true oder false)</translation>
+    </message>
+    <message>
+        <source>Number of control planes (only with an external etcd)</source>
+        <translation>Anzahl der Control Planes (nur bei externem etcd)</translation>
+    </message>
+    <message>
+        <source>The kubelet has the files that it starts with</source>
+        <translation>Das Kubelet hat die Dateien, mit denen es startet</translation>
+    </message>
+    <message>
+        <source>Restore the file, or correct the kubelet&apos;s flags or configuration.</source>
+        <translation>Stellen Sie die Datei wieder her, oder korrigieren Sie die Flags oder die Konfiguration des Kubelets.</translation>
+    </message>
+    <message>
+        <source>The kubelet on disk can work with the API servers</source>
+        <translation>Das installierte Kubelet passt zu den API-Servern</translation>
+    </message>
+    <message>
+        <source>Install the kubelet of the cluster&apos;s version again, or upgrade the cluster.</source>
+        <translation>Installieren Sie wieder das Kubelet in der Version des Clusters, oder aktualisieren Sie den Cluster.</translation>
+    </message>
+    <message>
+        <source>No swap keeps the kubelet from starting</source>
+        <translation>Kein Swap hindert das Kubelet am Start</translation>
+    </message>
+    <message>
+        <source>Run &quot;swapoff -a&quot;, and remove the entry or mask the unit. To keep the swap, set failSwapOn to false in the kubelet&apos;s configuration.</source>
+        <translation>Führen Sie „swapoff -a“ aus, und entfernen Sie den Eintrag oder maskieren Sie die Unit. Um den Swap zu behalten, setzen Sie failSwapOn in der Konfiguration des Kubelets auf false.</translation>
+    </message>
+    <message>
+        <source>The container runtime would start again</source>
+        <translation>Die Container-Runtime würde wieder starten</translation>
+    </message>
+    <message>
+        <source>Restore the file, or correct the runtime&apos;s configuration.</source>
+        <translation>Stellen Sie die Datei wieder her, oder korrigieren Sie die Konfiguration der Runtime.</translation>
+    </message>
+    <message>
+        <source>The static pods would start again</source>
+        <translation>Die statischen Pods würden wieder starten</translation>
+    </message>
+    <message>
+        <source>Restore or correct the file. Do not restart the pod until then.</source>
+        <translation>Stellen Sie die Datei wieder her, oder korrigieren Sie sie. Starten Sie den Pod bis dahin nicht neu.</translation>
+    </message>
+    <message>
+        <source>Keep what all control planes share in the ConfigMap kubeadm-config. For the values of one node, name a folder with patches in the setting patches.</source>
+        <translation>Was für alle Control Planes gilt, gehört in die ConfigMap kubeadm-config. Nennen Sie für die Werte eines einzelnen Knotens in der Einstellung patches einen Ordner mit Patches.</translation>
+    </message>
+    <message>
+        <source>Set etcd.local.imageTag in the ConfigMap kubeadm-config to the newest release of etcd&apos;s present minor version. Remove it before the upgrade after this one.</source>
+        <translation>Setzen Sie etcd.local.imageTag in der ConfigMap kubeadm-config auf das neueste Release der aktuellen Minor-Version von etcd. Entfernen Sie den Eintrag vor dem darauffolgenden Upgrade.</translation>
+    </message>
+    <message>
+        <source>A pin that keeps etcd from being upgraded</source>
+        <translation>Eine festgelegte Version, die das Upgrade von etcd verhindert</translation>
+    </message>
+    <message>
+        <source>Unless you need that version, remove etcd.local.imageTag from the ConfigMap kubeadm-config before you start.</source>
+        <translation>Wenn Sie diese Version nicht brauchen, entfernen Sie vor dem Start etcd.local.imageTag aus der ConfigMap kubeadm-config.</translation>
+    </message>
+    <message>
+        <source>Certificates that kubeadm cannot renew</source>
+        <translation>Zertifikate, die kubeadm nicht erneuern kann</translation>
+    </message>
+    <message>
+        <source>The run renews the others, and then stops until these are replaced.</source>
+        <translation>Der Lauf erneuert die übrigen und hält dann an, bis diese ersetzt sind.</translation>
+    </message>
+    <message>
+        <source>Pods that may keep the old certificates</source>
+        <translation>Pods, die die alten Zertifikate behalten könnten</translation>
+    </message>
+    <message>
+        <source>Restart them after the renewal, on one host at a time.</source>
+        <translation>Starten Sie sie nach der Erneuerung neu, auf einem Host nach dem anderen.</translation>
+    </message>
+    <message>
+        <source>Restore the connection from {nodes} to etcd</source>
+        <translation>Verbindung von {nodes} zu etcd wiederherstellen</translation>
+    </message>
+    <message>
+        <source>The API server may depend on connections that it already has, so do not restart it. Check etcd&apos;s members, the firewall and the client certificate.</source>
+        <translation>Der API-Server hängt womöglich von bestehenden Verbindungen ab; starten Sie ihn daher nicht neu. Prüfen Sie die Mitglieder von etcd, die Firewall und das Client-Zertifikat.</translation>
+    </message>
+    <message>
+        <source>Check that no certificate was left out</source>
+        <translation>Prüfen, dass kein Zertifikat ausgelassen wurde</translation>
     </message>
 </context>
 <context>

@@ -309,7 +309,8 @@ test_pod_that_is_stuck() {
   kubectl patch pod stuck -p 'metadata: {finalizers: [example.org/never]}'
   kubectl delete pod stuck --wait=false
   succeeds check_drain
-  refuses 'stuck terminating: default/stuck' eval 'date() { command date -d "10 minutes" "$@"; }; check_drain'
+  later='date() { [ "$1" != +%s ] || set -- -d "10 minutes" "$1"; command date "$@"; }'
+  refuses 'stuck terminating: default/stuck' eval "$later; check_drain"
   kubectl patch pod stuck -p 'metadata: {finalizers: null}'
 }
 
