@@ -20,6 +20,7 @@ quorate_library(NAME run
     detail/ScheduledStart.cpp
     detail/Silence.cpp
     detail/Spans.cpp
+    detail/StepOutcome.cpp
     detail/StepStart.cpp
     detail/Waits.cpp
     Effects.cpp

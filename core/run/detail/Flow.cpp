@@ -11,6 +11,7 @@
 #include "core/run/detail/Parallel.h"
 #include "core/run/detail/Silence.h"
 #include "core/run/detail/Spans.h"
+#include "core/run/detail/StepOutcome.h"
 #include "core/run/detail/Timing.h"
 
 #include <algorithm>
@@ -19,47 +20,6 @@
 namespace quorate::run::detail {
 
 using procedure::StepKind;
-
-namespace {
-
-/// Whether a cancelled run has passed over an after-node hook directly before the current one.
-bool hasFailedHook(const procedure::Plan& plan, const RunState& state)
-{
-    const auto& task = stepAt(plan, state.current).closesObligation;
-    for (int index = state.current - 1; index >= 0 && stepAt(plan, index).closesObligation == task;
-         --index) {
-        const procedure::PlanStep& step = stepAt(plan, index);
-        const bool isOverridden =
-            state.engine >= EngineVersion::ChecksEarly && isHook(step.act)
-            && isHookSkipped(*commandIn(step.act), overridesFor(state, step.node));
-        if (progressAt(state, index).state == StepState::Failed && !isOverridden) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/// How a step ends that the run passes over. It is skipped only if its action has never begun.
-StepState outcomeOfSkip(const procedure::Plan& plan, const RunState& state)
-{
-    const StepProgress& progress = progressAt(state, state.current);
-    if (state.engine < EngineVersion::ChecksEarly
-        || stepAt(plan, state.current).kind != StepKind::Act) {
-        return StepState::Skipped;
-    }
-    if (progress.attempts == 0) {
-        return progress.wasDone ? StepState::Done : StepState::Skipped;
-    }
-    if (progress.onTarget || (progress.wasDone && state.tries == 0 && !state.newKey)) {
-        return StepState::Done;
-    }
-    // A job gets a new key only after a failure. Without one, its node has no record of it.
-    const bool hasJobFailed = commandIn(stepAt(plan, state.current).act) != nullptr
-                              && (state.newKey || state.generation > 0);
-    return hasJobFailed || progress.leftOut ? StepState::Failed : StepState::Skipped;
-}
-
-} // namespace
 
 Flow::Flow(const Guards& guards, const procedure::Plan& made, RunState& state, TimePoint at)
     : m_guards(guards)
