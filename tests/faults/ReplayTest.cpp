@@ -73,8 +73,8 @@ protected:
             << status.assessment.sentence.text().english().toStdString();
         const bool isAlerted = verdict == Lost || !respondersInOutage(status).isEmpty();
         EXPECT_EQ(isAlerted, !state[u"served"].toBool() && status.nodesReachable > 0);
-        const std::vector<Advice> advice = adviceFor(status, *definition);
-        const Advice first = advice.empty() ? Advice() : advice.front();
+        const std::vector<WayOut> advice = adviceFor(status, *definition);
+        const WayOut first = advice.empty() ? WayOut() : advice.front();
         EXPECT_EQ(first.cause.id, state[u"cause"].toString());
         if (first.procedure.value == u"patroni-stop-former-primary") {
             EXPECT_THAT(first.text.english().toStdString(),

@@ -91,7 +91,7 @@ Text nodesOfCause(const Cause& cause)
     return Text::list(names);
 }
 
-Advice adviceOn(const Cause& cause, const systems::Remedy& remedy,
+WayOut adviceOn(const Cause& cause, const systems::Remedy& remedy,
                 const std::map<QString, Cause>& found)
 {
     const auto filled = [&](Text text) {
@@ -101,7 +101,10 @@ Advice adviceOn(const Cause& cause, const systems::Remedy& remedy,
         return text.with(QStringLiteral("nodes"), nodesOfCause(cause))
             .with(QStringLiteral("detail"), cause.detail);
     };
-    return {filled(remedy.title), filled(remedy.text), ProcedureId{remedy.procedure}, cause};
+    return {.title = filled(remedy.title),
+            .text = filled(remedy.text),
+            .procedure = ProcedureId{remedy.procedure},
+            .cause = cause};
 }
 
 } // namespace
@@ -111,7 +114,7 @@ ProcedureId startProcedureOf(const SystemKind& system)
     return ProcedureId{system.id + QLatin1String("-start")};
 }
 
-std::vector<Advice> adviceFor(const ClusterStatus& status, const systems::Definition& definition)
+std::vector<WayOut> adviceFor(const ClusterStatus& status, const systems::Definition& definition)
 {
     const std::map<QString, Cause> found = causesIn(status);
     const auto isPresent = [&found](const QString& id) { return found.contains(id); };
@@ -123,7 +126,7 @@ std::vector<Advice> adviceFor(const ClusterStatus& status, const systems::Defini
                                                           &systems::Remedy::procedure)
                                            == 0;
                          });
-    std::multimap<AdviceRank, Advice> ranked;
+    std::multimap<AdviceRank, WayOut> ranked;
     for (const systems::Remedy& remedy : remedies) {
         const QStringList when = remedy.when.isEmpty() ? QStringList(causes::kDown) : remedy.when;
         const auto id = std::ranges::find_if(when, isPresent);
@@ -134,9 +137,9 @@ std::vector<Advice> adviceFor(const ClusterStatus& status, const systems::Defini
                            adviceOn(cause, remedy, found));
         }
     }
-    std::vector<Advice> list;
+    std::vector<WayOut> list;
     for (const auto& [rank, advice] : ranked) {
-        if (std::ranges::count(list, advice.title, &Advice::title) == 0) {
+        if (std::ranges::count(list, advice.title, &WayOut::title) == 0) {
             list.push_back(advice);
         }
     }

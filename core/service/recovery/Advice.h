@@ -6,19 +6,28 @@
 
 namespace quorate::service {
 
-/// A remedy that applies now.
-struct Advice {
+/// One thing to do about the cluster's present trouble.
+struct WayOut {
+    enum class Start : std::uint8_t {
+        ByHand,
+        Directly,   ///< see Recovery
+        WithBackup, ///< likewise, once a backup is chosen
+        WithPlan    ///< it needs a package or parameters
+    };
     Text title{};
-    Text text{}; ///< why, and how
+    Text text{};
     ProcedureId procedure{};
+    Start start = Start::ByHand;
     Cause cause{};
+    bool operator==(const WayOut&) const = default;
 };
 
 /// The standard procedure that starts stopped nodes.
 [[nodiscard]] ProcedureId startProcedureOf(const SystemKind& system);
 
-/// The definition's remedies and those of every system, the best first. Pure.
-[[nodiscard]] std::vector<Advice> adviceFor(const ClusterStatus& status,
+/// The definition's remedies and those of every system, the best first. Pure, so `start` is
+/// left to `waysOut`, which knows the procedures.
+[[nodiscard]] std::vector<WayOut> adviceFor(const ClusterStatus& status,
                                             const systems::Definition& definition);
 
 } // namespace quorate::service

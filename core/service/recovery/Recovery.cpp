@@ -114,7 +114,7 @@ std::vector<NodeId> nodesToRecover(ClusterService& cluster, const procedure::Pro
     if (!definition || procedure.cutsUsersOff) {
         return nodes;
     }
-    for (const Advice& advice : adviceFor(*cluster.status(), *definition)) {
+    for (const WayOut& advice : adviceFor(*cluster.status(), *definition)) {
         if (advice.procedure == procedure.id && advice.cause.isSymptom) {
             std::ranges::copy_if(
                 advice.cause.nodes, std::back_inserter(nodes),

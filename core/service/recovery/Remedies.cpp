@@ -47,7 +47,7 @@ std::vector<WayOut> waysOut(ClusterService& cluster, const UpgradeService& upgra
     if (!definition || hasMovingRun(runs, status->identity.id) || isTakingVoterAway(cluster)) {
         return {};
     }
-    std::vector<Advice> advice = adviceFor(*status, *definition);
+    std::vector<WayOut> advice = adviceFor(*status, *definition);
     const OtherRunPtr other = otherRunUnderWay(*status);
     if (advice.empty() || (other && !other->needsPerson())) {
         return {};
@@ -62,20 +62,23 @@ std::vector<WayOut> waysOut(ClusterService& cluster, const UpgradeService& upgra
              .cause = {causes::kRunStopped}});
         // A recovery would end that run.
         if (status->assessment.service.state != quorum::ServiceLevel::NotServing) {
-            std::erase_if(advice, [&start](const Advice& each) { return each.procedure == start; });
+            std::erase_if(advice, [&start](const WayOut& each) { return each.procedure == start; });
         }
     }
     const auto procedures = // loading them takes time
-        std::ranges::all_of(advice, &ProcedureId::isEmpty, &Advice::procedure)
+        std::ranges::all_of(advice, &ProcedureId::isEmpty, &WayOut::procedure)
             ? std::vector<procedure::Procedure>()
             : upgrades.procedures(status->identity.system);
-    for (const Advice& each : advice) {
-        const auto found = std::ranges::find(procedures, each.procedure, &procedure::Procedure::id);
+    for (WayOut& way : advice) {
+        const auto found = std::ranges::find(procedures, way.procedure, &procedure::Procedure::id);
         if (found != procedures.end()) {
-            ways.push_back({each.title, each.text, found->id, howToStart(*found), each.cause});
-        } else if (each.procedure != start) {
-            ways.push_back({.title = each.title, .text = each.text, .cause = each.cause});
+            way.start = howToStart(*found);
+        } else if (way.procedure == start) {
+            continue;
+        } else {
+            way.procedure = {};
         }
+        ways.push_back(std::move(way));
     }
     return ways;
 }

@@ -8,22 +8,6 @@
 
 namespace quorate::service {
 
-/// One thing to do about the cluster's present trouble.
-struct WayOut {
-    enum class Start : std::uint8_t {
-        ByHand,
-        Directly,   ///< see Recovery
-        WithBackup, ///< likewise, once a backup is chosen
-        WithPlan    ///< it needs a package or parameters
-    };
-    Text title{};
-    Text text{};
-    ProcedureId procedure{};
-    Start start = Start::ByHand;
-    Cause cause{};
-    bool operator==(const WayOut&) const = default;
-};
-
 [[nodiscard]] bool restoresBackup(const procedure::Procedure& procedure);
 
 /// The recommended action, then the other options. None while a run or an action is stopping nodes
