@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Evidence.h"
 
+#include "core/quorum/LostSight.h"
 #include "core/quorum/Problems.h"
 #include "core/quorum/Rules.h"
 
@@ -320,6 +321,10 @@ Assessment assess(const ClusterSnapshot& snapshot, TimePoint now, const Policy& 
     if (a.state == ClusterState::Quorate && !a.service.headline.isEmpty()
         && evidence.traits().reportsService) {
         a.state = ClusterState::AtRisk;
+    }
+    if (evidence.traits().reportsService && !respondersInOutage(snapshot, a, now).isEmpty()) {
+        a.service.problems.push_back({kLostSight, {}, lostSightHeadline()});
+        a.sentence = {lostSightHeadline(), a.sentence.text()};
     }
     return a;
 }

@@ -6,6 +6,7 @@ quorate_library(NAME quorum
     Disagree.cpp
     Evidence.cpp
     Gate.cpp
+    LostSight.cpp
     Members.cpp
     Membership.cpp
     NodeLabel.cpp

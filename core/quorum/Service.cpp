@@ -18,6 +18,11 @@ QString toString(ServiceLevel level)
     return QStringLiteral("unknown");
 }
 
+bool hasProblem(const Assessment& assessment, QLatin1String id)
+{
+    return std::ranges::count(assessment.service.problems, id, &Problem::id) > 0;
+}
+
 ClusterState overallState(const Assessment& assessment)
 {
     switch (assessment.service.state) {
@@ -91,7 +96,7 @@ std::vector<Problem> openProblems(const Assessment& assessment, const Policy& po
         const bool followsFromDownNode = problem.id == kNotServing || problem.id == kNoOwner
                                          || problem.id == kNotInstalled
                                          || (voter != nullptr && voter->state != VoterState::Ready);
-        return problem.id == kNotReady || problem.id == kNodeError
+        return problem.id == kNotReady || problem.id == kNodeError || problem.id == kLostSight
                || policy.repairs.contains(problem.id) || (isStarting && followsFromDownNode)
                || (problem.id == detail::kPeerUnreachable && policy.repairs.contains(kPartition))
                || (problem.id == kNoSuccessor && isUnderRepair(assessment, policy));

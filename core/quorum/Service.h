@@ -14,8 +14,12 @@ inline constexpr QLatin1String kDiverged("diverged");
 inline constexpr QLatin1String kNoSuccessor("no-successor");
 inline constexpr QLatin1String kNodeError("node-error");
 inline constexpr QLatin1String kNotInstalled("not-installed");
+/// No responding node serves, and the others are silent. Users are assumed not to be served.
+inline constexpr QLatin1String kLostSight("lost-sight");
 
 [[nodiscard]] QString toString(ServiceLevel level); ///< "not-serving"
+
+[[nodiscard]] bool hasProblem(const Assessment& assessment, QLatin1String id);
 
 /// The worse of quorum and service, for colours and exit codes. Lost: users are not served.
 [[nodiscard]] ClusterState overallState(const Assessment& assessment);
@@ -33,7 +37,7 @@ inline constexpr QLatin1String kNotInstalled("not-installed");
 [[nodiscard]] bool isUnderRepair(const Assessment& assessment, const Policy& policy);
 [[nodiscard]] bool toleratesErrors(const Policy& policy);
 /// The problems that the policy does not repair, apart from "not-ready" and "node-error", which
-/// have checks of their own.
+/// have checks of their own, and "lost-sight", which only sums up others.
 [[nodiscard]] std::vector<Problem> openProblems(const Assessment& assessment, const Policy& policy);
 
 /// Whether one node reaches another, according to its `peers`.

@@ -95,7 +95,6 @@ quorate_library(NAME service
     cluster/InputLogs.cpp
     cluster/KeptPassword.cpp
     cluster/KnownClusters.cpp
-    cluster/LostSight.cpp
     cluster/SecretSettings.cpp
     cluster/SshAliases.cpp
     cluster/StatusWords.cpp

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The hosts' answers in each state of the fault matrix, against what the lab's client found there.
 #include "core/system/check/Replay.h"
+#include "core/quorum/LostSight.h"
 #include "core/quorum/Service.h"
-#include "core/service/cluster/LostSight.h"
 #include "core/service/recovery/Advice.h"
+#include "core/service/run/Headline.h"
 #include "core/system/Findings.h"
 #include "core/system/Folders.h"
 #include "core/system/PollResult.h"
@@ -53,7 +54,7 @@ protected:
                 node.last = *answer;
             } else {
                 node.error = answer.error();
-                node.failingSince = TimePoint() - kLostSightAfter;
+                node.failingSince = TimePoint() - quorum::kLostSightAfter;
             }
             status.nodesReachable += node.isReachable() ? 1 : 0;
             snapshot.nodes.push_back(node);
@@ -71,7 +72,8 @@ protected:
         const qint64 exitCode = QList{Quorate, AtRisk, Lost, Unknown}.indexOf(verdict);
         EXPECT_TRUE(state[u"exitCodes"].toArray().contains(exitCode))
             << status.assessment.sentence.text().english().toStdString();
-        const bool isAlerted = verdict == Lost || !respondersInOutage(status).isEmpty();
+        const bool isAlerted = verdict == Lost || hasProblem(status.assessment, quorum::kLostSight);
+        EXPECT_EQ(headlineOf(status).state == Lost, isAlerted);
         EXPECT_EQ(isAlerted, !state[u"served"].toBool() && status.nodesReachable > 0);
         const std::vector<WayOut> advice = adviceFor(status, *definition);
         const WayOut first = advice.empty() ? WayOut() : advice.front();

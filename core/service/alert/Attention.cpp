@@ -6,10 +6,10 @@
 #include "core/service/run/Headline.h"
 
 #include "core/domain/HostNotes.h"
+#include "core/quorum/LostSight.h"
 #include "core/quorum/Service.h"
 #include "core/service/change/ActWords.h"
 #include "core/service/cluster/Environments.h"
-#include "core/service/cluster/LostSight.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/cluster/Systems.h"
 #include "core/service/team/OtherRuns.h"
@@ -77,6 +77,12 @@ bool lacksOnlyReplicas(const ClusterStatus& status)
               });
 }
 
+QStringList respondersInOutage(const ClusterStatus& status)
+{
+    return quorum::respondersInOutage(*status.snapshot, status.assessment,
+                                      status.assessedAt - quorum::kLostSightAfter);
+}
+
 /// Why hosts over SSH have to be reconnected by a person; empty if they do not.
 Text sshObstacle(const ClusterStatus& status)
 {
@@ -101,10 +107,10 @@ bool isUnresolved(const Need& need, const ClusterStatus& status)
 {
     const std::vector<NodeRecord>& nodes = status.snapshot->nodes;
     if (need.kind == Need::Kind::Quorum) {
-        return !need.id.endsWith(u"/silent") && std::ranges::none_of(nodes, isSeenToServe);
+        return !need.id.endsWith(u"/silent") && std::ranges::none_of(nodes, quorum::isSeenToServe);
     }
     return need.kind == Need::Kind::Node && std::ranges::any_of(nodes, [&](const NodeRecord& node) {
-               return need.id.endsWith(u'/' + node.id.value) && !isSeenToServe(node);
+               return need.id.endsWith(u'/' + node.id.value) && !quorum::isSeenToServe(node);
            });
 }
 
@@ -209,7 +215,8 @@ public:
         const QStringList silent = nodeNamesIf(
             *m_status.snapshot, [](const NodeRecord& node) { return node.error.has_value(); });
         Need& need =
-            add(Need::Kind::Quorum, QStringLiteral("service/unseen/outage"), lostSightHeadline(),
+            add(Need::Kind::Quorum, QStringLiteral("service/unseen/outage"),
+                quorum::lostSightHeadline(),
                 Text::sentences({Text::tr("%1 respond, but do not serve",
                                           "%1 responds, but does not serve", responders.size())
                                      .arg(Text::list(responders)),
@@ -257,7 +264,7 @@ public:
                    && std::ranges::none_of(m_status.snapshot->nodes, &NodeRecord::cannotBeAsked)
                    && m_status.assessment.state != quorum::ClusterState::Lost // has its own need
                    && countsAsProduction(m_status.identity.environment)) {
-            const std::optional<TimePoint> heard = lastHeard(*m_status.snapshot);
+            const std::optional<TimePoint> heard = quorum::lastHeard(*m_status.snapshot);
             const TimePoint askedSince = std::max(heard.value_or(TimePoint{}), clock.awakeSince());
             if (clock.now() - askedSince > kSilenceMax) {
                 Need& need =

@@ -3,10 +3,10 @@
 
 #include "core/base/Log.h"
 #include "core/domain/PlatformFacts.h"
+#include "core/quorum/LostSight.h"
 #include "core/service/cluster/ConnectionEdit.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/KeptPassword.h"
-#include "core/service/cluster/LostSight.h"
 #include "core/service/cluster/SecretSettings.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/cluster/Systems.h"

@@ -4,7 +4,6 @@
 #include "core/domain/ClusterTraits.h"
 #include "core/quorum/Service.h"
 #include "core/service/cluster/KeptPassword.h"
-#include "core/service/cluster/LostSight.h"
 #include "core/service/cluster/StatusWords.h"
 
 #include <QPointer>
@@ -210,16 +209,12 @@ void ClusterServiceImpl::publish()
     if (activeChange() && traitsOf(status->identity).hasListedHosts) {
         explainMembers(status->assessment, activeChange()->title);
     }
-    if (traitsOf(status->identity).reportsService
-        && !respondersInOutage(*status, Millis(0)).isEmpty()) {
-        status->assessment.sentence = {lostSightHeadline(), status->assessment.sentence.text()};
-    }
     preferReadyOwner(*status);
     status->nodesReachable = static_cast<int>(
         std::ranges::count_if(m_link.polls()->records(), &NodeRecord::isReachable));
     status->connectionError = worstError();
     status->connection = connectionOf(*status);
-    status->unseenSince = lastHeard(*status->snapshot).value_or(m_link.polledSince());
+    status->unseenSince = quorum::lastHeard(*status->snapshot).value_or(m_link.polledSince());
     if (isSignInStuck(*status)) {
         status->connection = ConnectionState::NeedsPassword;
         status->connectionError = stuckSignInError();

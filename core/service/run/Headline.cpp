@@ -2,8 +2,8 @@
 #include "core/service/run/Headline.h"
 
 #include "core/domain/OwnWords.h"
+#include "core/quorum/LostSight.h"
 #include "core/quorum/Service.h"
-#include "core/service/cluster/LostSight.h"
 #include "core/service/team/OtherRuns.h"
 
 #include <algorithm>
@@ -129,7 +129,7 @@ Text serviceText(const ClusterStatus& status)
 {
     const quorum::ServiceVerdict& service = status.assessment.service;
     if (service.state == ServiceLevel::Unknown) {
-        return status.assessment.sentence.head == lostSightHeadline()
+        return hasProblem(status.assessment, quorum::kLostSight)
                    ? Text::tr("Assume that users are not served")
                    : Text::tr("It is unknown whether users are served");
     }
@@ -158,10 +158,9 @@ Headline headlineOf(const ClusterStatus& status, const RunViewPtr& active)
         const Text why = hasLostQuorum(now) && now.rules.empty() && now.voters > 1
                              ? Text::tr("Quorum is lost")
                              : now.service.headline;
-        if (now.service.state == ServiceLevel::Unknown
-            && now.sentence.head == lostSightHeadline()) {
+        if (hasProblem(now, quorum::kLostSight)) {
             return {ClusterState::Lost, head,
-                    Text::sentences({lostSightHeadline(), work, why, absent})};
+                    Text::sentences({quorum::lostSightHeadline(), work, why, absent})};
         }
         return {state, head, Text::sentences({work, why, absent})};
     }

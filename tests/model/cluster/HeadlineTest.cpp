@@ -3,7 +3,6 @@
 
 #include "core/domain/OwnWords.h"
 #include "core/quorum/Service.h"
-#include "core/service/cluster/LostSight.h"
 #include "core/service/recovery/Trouble.h"
 #include "core/service/run/Headline.h"
 #include "tests/fixtures/FixtureServices.h"
@@ -88,8 +87,8 @@ TEST(Headline, DoesNotCountOnTheRoleOfANodeThatARunHasTaken)
 
 TEST(Headline, AssumesAnOutageIfNoRespondingNodeServes)
 {
-    ClusterStatus status = statusWith(fixtures::proxyPair().identity, {Silent, Silent, Stopped});
-    status.assessment.sentence.head = lostSightHeadline();
+    const ClusterStatus status =
+        statusWith(fixtures::proxyPair().identity, {Silent, Silent, Stopped});
     EXPECT_EQ(headlineOf(status).state, quorum::ClusterState::Lost);
     EXPECT_THAT(headlineOf(status).text().english().toStdString(),
                 testing::StartsWith("Assume that users are not served. No responding node"));

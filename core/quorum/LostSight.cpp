@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/service/cluster/LostSight.h"
+#include "core/quorum/LostSight.h"
 
 #include "core/domain/Symptoms.h"
 #include "core/quorum/Service.h"
 
-namespace quorate::service {
+namespace quorate::quorum {
 
 bool isSeenToServe(const NodeRecord& node)
 {
@@ -25,22 +25,22 @@ std::optional<TimePoint> lastHeard(const ClusterSnapshot& snapshot)
     return heard;
 }
 
-QStringList respondersInOutage(const ClusterStatus& status, Millis silentFor)
+QStringList respondersInOutage(const ClusterSnapshot& snapshot, const Assessment& assessment,
+                               TimePoint silentBy)
 {
-    if (overallState(status.assessment) != quorum::ClusterState::Unknown) {
+    if (overallState(assessment) != ClusterState::Unknown) {
         return {};
     }
     QStringList names;
     bool isAnySilent = false;
-    for (const NodeRecord& node : status.snapshot->nodes) {
+    for (const NodeRecord& node : snapshot.nodes) {
         if (node.isReachable()) {
             if (isSeenToServe(node)) {
                 return {};
             }
             names.append(node.name);
         } else if (node.isInClusterFile()) {
-            if (node.cannotBeAsked() || !node.failingSince
-                || status.assessedAt - *node.failingSince < silentFor) {
+            if (node.cannotBeAsked() || !node.failingSince || *node.failingSince > silentBy) {
                 return {};
             }
             isAnySilent = true;
@@ -49,4 +49,4 @@ QStringList respondersInOutage(const ClusterStatus& status, Millis silentFor)
     return isAnySilent ? names : QStringList();
 }
 
-} // namespace quorate::service
+} // namespace quorate::quorum
