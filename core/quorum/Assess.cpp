@@ -315,6 +315,10 @@ Assessment assess(const ClusterSnapshot& snapshot, TimePoint now, const Policy& 
             a.oldestInput ? std::min(*a.oldestInput, answer->observedAt) : answer->observedAt;
     }
     a.disagreements = detail::findDisagreements(evidence, !leavingPlanned.empty());
+    // The rules stay broken, so that no node may leave. Two owners or none are still an outage.
+    if (a.state == ClusterState::Lost && detail::servesWithoutStore(evidence)) {
+        a.state = ClusterState::AtRisk;
+    }
     a.service = detail::judgeService(evidence, a);
     a.sentence = detail::makeSentence(evidence, a, judged, leavingPlanned);
     addReasons(evidence, a);

@@ -69,7 +69,9 @@ void addReported(const Evidence& evidence, Problems& list)
 {
     for (const Observation* answer : evidence.fresh) {
         for (const ReportedProblem& problem : answer->self.service.problems) {
-            list.push_back({problem.id, answer->node, problem.text, problem.isOutage});
+            // A node may go offline despite a problem of its own, but none may without the store.
+            const NodeId node = problem.id == kStoreUnreachable ? NodeId() : answer->node;
+            list.push_back({problem.id, node, problem.text, problem.isOutage});
         }
     }
 }
@@ -339,6 +341,16 @@ ServiceLevel levelOf(const Evidence& evidence, const Assessment& a, const Proble
 QStringList peerKeysOf(const NodeRecord& node)
 {
     return {node.last ? node.last->self.memberKey : node.id.value, node.id.value, node.name};
+}
+
+bool servesWithoutStore(const Evidence& evidence)
+{
+    return std::ranges::any_of(evidence.fresh, [](const Observation* answer) {
+        return testsService(answer) && isServing(answer)
+               && std::ranges::count(answer->self.service.problems, kStoreUnreachable,
+                                     &ReportedProblem::id)
+                      > 0;
+    });
 }
 
 bool canSucceed(const Evidence& evidence, const Observation& answer)

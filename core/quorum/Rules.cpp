@@ -109,6 +109,16 @@ Text marginText(int margin)
                        : toleranceText(margin, true);
 }
 
+Text rulesVerdict(const Assessment& a)
+{
+    if (a.state != ClusterState::Lost && a.margin >= 0) {
+        return marginText(a.margin);
+    }
+    return a.state == ClusterState::Unknown
+               ? Text::tr("It is unknown whether the availability rules are met")
+               : Text::tr("An availability rule is broken");
+}
+
 Text readyText(const Assessment& a)
 {
     return Text::tr("%1 of %2 nodes ready").arg(a.ready).arg(a.voters);
@@ -238,11 +248,8 @@ Sentence rulesSentence(const Evidence& evidence, const Assessment& a, const Text
         counts.append(ruleText(evidence, count));
     }
     counts += doubleClaims(evidence);
-    const Text verdict = a.state == ClusterState::Lost ? Text::tr("An availability rule is broken")
-                         : a.margin < 0
-                             ? Text::tr("It is unknown whether the availability rules are met")
-                             : marginText(a.margin);
-    return {readyText(a), Text::sentences({Text::join(counts, "; ").capitalized(), out, verdict})};
+    return {readyText(a),
+            Text::sentences({Text::join(counts, "; ").capitalized(), out, rulesVerdict(a)})};
 }
 
 RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const GateRequest& request,

@@ -95,6 +95,7 @@ std::vector<Problem> openProblems(const Assessment& assessment, const Policy& po
         const VoterVerdict* voter = assessment.verdictOf(problem.node);
         const bool followsFromDownNode = problem.id == kNotServing || problem.id == kNoOwner
                                          || problem.id == kNotInstalled
+                                         || problem.id == kStoreUnreachable
                                          || (voter != nullptr && voter->state != VoterState::Ready);
         return problem.id == kNotReady || problem.id == kNodeError || problem.id == kLostSight
                || policy.repairs.contains(problem.id) || (isStarting && followsFromDownNode)

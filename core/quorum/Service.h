@@ -14,6 +14,8 @@ inline constexpr QLatin1String kDiverged("diverged");
 inline constexpr QLatin1String kNoSuccessor("no-successor");
 inline constexpr QLatin1String kNodeError("node-error");
 inline constexpr QLatin1String kNotInstalled("not-installed");
+/// From a definition: a node goes on without the store that coordinates the cluster.
+inline constexpr QLatin1String kStoreUnreachable("store-unreachable");
 /// No responding node serves, and the others are silent. Users are assumed not to be served.
 inline constexpr QLatin1String kLostSight("lost-sight");
 

@@ -19,6 +19,7 @@ PARTS = {"etcd": {"service": ("etcd", "etcd")},
          "keepalived": {"manager": ("keepalived", "keepalived"), "proxy": ("haproxy", "haproxy")},
          "patroni": {"manager": ("patroni", "patroni"), "database": ("postgres", None)}}
 HOST_FAULTS = ["off", "cut-from-peers", "cut-from-quorate", "disk-full"]
+FAILSAFE = "store-stopped-in-failsafe"
 WRITER_SECONDS = 3  # a host accepts writes if it has acknowledged one in this time
 
 Write = namedtuple("Write", "number host at")
@@ -27,7 +28,9 @@ Write = namedtuple("Write", "number host at")
 def states_of(system):
     faults = [f"{part}-{how}" for part in PARTS[system] for how in ("stopped", "killed", "frozen")] + HOST_FAULTS
     targets = ["other", "two"] if system == "galera" else ["leader", "other", "two"]
-    return [(fault, target) for fault in faults for target in targets]
+    # These come last, because the failsafe mode stays on.
+    last = [(FAILSAFE, "two"), (FAILSAFE, "all")] if system == "patroni" else []
+    return [(fault, target) for fault in faults for target in targets] + last
 
 
 class Hosts:
@@ -69,6 +72,10 @@ class Hosts:
             self.drop(victims, "console", "tcp dport 22")
         elif fault == "disk-full":
             self.run(victims, "! cat /dev/zero >/var/filler 2>/dev/null")
+        elif fault == FAILSAFE:
+            self.run([1], "patronictl -c /etc/patroni/config.yml edit-config --force -q -s failsafe_mode=true")
+            self.run(self.all, "timeout 60 sh -c 'until curl -s 127.0.0.1:8008/failsafe | grep -q host-; do sleep 1; done'")
+            self.run(victims, "systemctl stop etcd")
         else:
             part, how = fault.split("-")
             name, unit = PARTS[self.system][part]

@@ -16,7 +16,7 @@ import time
 from contextlib import closing
 from pathlib import Path
 
-from cluster import Client, Hosts, states_of
+from cluster import FAILSAFE, Client, Hosts, states_of
 
 LAB, SYSTEM, COUNT, QUORATECTL = sys.argv[1:]
 HOME = Path(LAB).parent / "console"
@@ -53,12 +53,15 @@ class Monitor:
                                         stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
         self.outages = []  # the time and kind of each alert
         self.resolved = 0
+        self.degraded_at = 0
         threading.Thread(target=self.listen, daemon=True).start()
 
     def listen(self):
         for alert in map(json.loads, self.process.stdout):
             if alert["kind"] in OUTAGE_ALERTS:
                 self.outages.append((time.monotonic(), alert["kind"]))
+            if alert["kind"] == "degraded":
+                self.degraded_at = time.monotonic()
             self.resolved += alert.get("resolves") in OUTAGE_ALERTS
 
     def is_calm(self):
@@ -81,7 +84,7 @@ class State:
         self.hosts, self.client, self.monitor = hosts, client, monitor
         self.leader = client.leader()
         other = self.leader % len(hosts.all) + 1
-        self.victims = {"leader": [self.leader], "other": [other], "two": [self.leader, other]}[target]
+        self.victims = {"leader": [self.leader], "other": [other], "two": [self.leader, other], "all": hosts.all}[target]
         self.hidden = self.victims if fault in ("off", "cut-from-quorate") else []
         self.wrong, self.followed = [], []
         self.alert_seconds = self.answers = None
@@ -125,6 +128,11 @@ class State:
             self.alert_seconds = max(round(self.alerts()[0] - since), 0)
         if self.client.outage_since():
             self.expect(self.alerts() and self.alert_seconds <= ALERT_SECONDS, f"no alert within {ALERT_SECONDS} s")
+
+    def judge_failsafe(self):
+        self.expect(self.writers == [self.leader], "the primary did not keep its role")
+        self.expect(wait_for(lambda: self.monitor.degraded_at > self.began, ALERT_SECONDS), "no alert says that the cluster is degraded")
+        self.expect(re.search(r"^quorate_serving\S* 1$", (HOME / "quorate.prom").read_text(), re.M), "the metric says that users are not served")
 
     def alerts(self):
         return [at for at, _ in self.monitor.outages if at > self.began]
@@ -184,6 +192,8 @@ class State:
         self.expect(self.code == 0 or self.report.get("recovery"), "there is no advice")
         if self.answers:
             self.expect(list(self.answers.values()).count({}) == len(self.hidden), "the recording lacks a host")
+        if self.fault == FAILSAFE:
+            self.judge_failsafe()
         self.judge_alert()
         advised_at = time.monotonic()
         self.recover()
@@ -195,7 +205,7 @@ class State:
             raise AssertionError(f"the monitor did not see the recovery within {RESOLVE_SECONDS} s")
         had_outage = self.client.was_interrupted(self.began, self.leader)
         # With two nodes out, majority-lost reports a broken rule, even if the last node serves.
-        true_kinds = ["majority-lost"] if len(self.victims) > 1 and self.fault != "cut-from-quorate" else []
+        true_kinds = ["majority-lost"] if len(self.victims) > 1 and self.fault not in ("cut-from-quorate", FAILSAFE) else []
         doubtful = [kind for at, kind in self.monitor.outages if at > self.began and kind not in true_kinds]
         self.expect(had_outage or not doubtful or self.client.leader() != self.leader, f"{doubtful} was alerted, but there was no outage")
         if self.client.leader() != self.leader:

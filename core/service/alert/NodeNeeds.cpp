@@ -2,6 +2,7 @@
 #include "core/service/alert/NodeNeeds.h"
 
 #include "core/domain/ClusterTraits.h"
+#include "core/quorum/Service.h"
 #include "core/quorum/Standing.h"
 #include "core/service/cluster/Environments.h"
 
@@ -102,6 +103,10 @@ std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timelin
         const NodeRecord* node = status.snapshot->node(verdict.node);
         if (!verdict.isCounted || (node != nullptr && node->cannotBeAsked())) {
             continue;
+        }
+        if (node != nullptr && node->isReachable()
+            && hasProblem(assessment, quorum::kStoreUnreachable)) {
+            continue; // No node is ready without the store, which has its own need.
         }
         // Unless its peers can say that it is down, silence is all there is to go by.
         const bool isSilent = !traitsOf(status.snapshot->identity).judgesPeers

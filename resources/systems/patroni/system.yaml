@@ -106,11 +106,14 @@ poll:
        | {url: $list[. + "peerURLs.0"], own: ($hasEtcd and $list[. + "ID"] == ($list["header.member_id"] // "")),
           reply: (. as $member | first($replies[] | select(.key | startswith($member)).code) // null)}
        | .healthy = (if .own then $health == "true" else .reply == "200" end)] as $voters
+    # A replica reports the failsafe mode for a while after it has ended. A store without quorum may still list the members.
+    | (($status.failsafe_mode_is_active and ($leads or $members == []))
+       or ($members == [] and ($host.Now // 0 | tonumber) - ($status.dcs_last_seen // infinite) > 30)) as $cutOff
     | (if $settings.kind == "witness" then null
        elif $status.state == null and .patroni.status == 28 then {reason: "Patroni does not respond: \(.patroni | why)"}
        elif $status.state == null then {unknown: "Patroni cannot be asked at \($settings.endpoint). Check the settings endpoint, ca-file, cert-file and key-file: \(.patroni | why)."}
        elif $status.state != "running" then {reason: "PostgreSQL is not running; its state is \"\($status.state)\".\($sql.Error // "" | if . == "" then . else " It reported: \(.)" end)"}
-       elif $members == [] and ($host.Now // 0 | tonumber) - ($status.dcs_last_seen // infinite) > 30 then {reason: "Patroni cannot reach \($settings.dcs)."}
+       elif $cutOff then {reason: "Patroni cannot reach \($settings.dcs)."}
        elif $leads then (if $leaderStatus == "200" then null else {reason: "PostgreSQL leads without the leader lock."} end)
        elif $delayed then null
        elif $strayed then {reason: "The replica is on timeline \($status.timeline), and does not follow the primary on timeline \($leader.timeline)."}
@@ -125,12 +128,14 @@ poll:
        elif $health or .etcd.status == 28 or (.etcd.text | test("^stopped")) then {reason: "The etcd member on this host is down or has no quorum."}
        else {unknown: "etcd cannot be asked at \($settings.etcd_endpoint). Check the settings etcd-endpoint, etcd-ca-file, etcd-cert-file and etcd-key-file: \(if $hasEtcd then .etcd else .voters end | why)."}
        end) as $store
+    | ($leads and $leaderStatus == "200"
+       and ($cutOff or ($store.reason and $members == []) or ($voters != [] and all($voters[]; if .own then $store.reason else .reply and (.healthy | not) end)))) as $leadsWithoutStore
     | "Patroni has \($members | length) members, and not all of them are connected. Add the others." as $unlisted
     | ($hasEtcd and $listed < ([$members, $voters | length] | min)) as $incomplete
     | ($leads and $status.role != "standby_leader") as $writes
     | ($sql.Standbys // "" | if . == "" or ($sql.Commit | IN("off", "local")) then 0 else capture("(?<n>[0-9]+) *\\(").n // 1 | tonumber end) as $standbysNeeded
     | (if $status.state != "running" then null
-       elif $leads and $database.reason then $database.reason
+       elif $leads and $leaderStatus != "200" then $database.reason
        elif $sql.Pooler then "The connection pooler on \($node) does not accept connections at \($settings.pooler)."
        elif ($sql.Free // 1 | tonumber) <= 0 or (.sql.error | test("too many clients")) then "New connections are refused: \($node) has reached max_connections."
        elif .sql.error | test("timeout expired|is shutting down|could not fork") then "PostgreSQL on \($node) accepts no new connections: \(.sql | why | sub(".*failed: "; ""))."
@@ -154,7 +159,7 @@ poll:
         (select($status.state) | {"Patroni on \($name)": true})] | add) as $peers
     | ($status.role == "replica" and ($leader.state != "running" or $peers["Patroni on \($leader.name)"] == false)) as $leaderless
     | {ready: ($database == null and $store == null),
-       serving: (if $fault then false elif $orphan or ($sql.Commit and $database == null and ($delayed | not)) then true else null end),
+       serving: (if $fault then false elif $orphan or $leadsWithoutStore or ($sql.Commit and $database == null and ($delayed | not)) then true else null end),
        servingReason: $fault,
        canTakeOver: ($unfit == null),
        takeOverReason: $unfit,
@@ -167,9 +172,10 @@ poll:
                   "maintenance-mode": (if $status.pause then $settings.config_file else null end),
                   alone: ($hasEtcd and $store != null and ([$voters[].reply | values] | unique) == ["000"]),
                   "store-stopped": (.etcd.text | test("^stopped")),
-                  "store-lost": ($store.reason != null or ($status.state != null and $members == []))},
+                  "store-lost": ($store.reason != null or $leadsWithoutStore or ($status.state != null and $members == []))},
        agree: {"system identifier": {value: $status.database_system_identifier}},
-       problems: [(select($status.pause) | {id: "paused", effect: "degraded", text: "Patroni is in maintenance mode, so it cannot fail over. End it with patronictl resume."})],
+       problems: [(select($leadsWithoutStore) | {id: "store-unreachable", effect: "degraded", text: "Patroni on \($node) cannot use \($settings.dcs), so no node may go offline."}),
+                  (select($status.pause) | {id: "paused", effect: "degraded", text: "Patroni is in maintenance mode, so it cannot fail over. End it with patronictl resume."})],
        figures: [{title: "Connections", value: $sql.Clients, of: $sql.Limit},
                  {title: "Replication lag", value: (if $leader.name and $status.state == "running" and ($strayed | not) then $lag else null end), unit: "bytes"},
                  {title: "Timeline", value: $status.timeline}],
@@ -403,9 +409,15 @@ recovery:
     text: The command "patronictl list" names the leader. What the other primary commits is lost when it rejoins.
     when: [two-owners]
   - title: Start etcd on {nodes}
-    text: This member of Patroni's store is not running. Without a majority of them, Patroni demotes the primary.
+    text: This member of Patroni's store is not running. Without a majority of them, Patroni demotes the primary unless failsafe_mode is on.
     when: [store-stopped]
     procedure: patroni-start
+  - title: Restore the quorum of Patroni's store
+    text: >-
+      Check its members and the network, and do not restart Patroni meanwhile. The primary keeps its role only with failsafe_mode, and
+      only while it reaches every other member.
+    when: [store-lost]
+    if: [store-unreachable]
   - title: Restore the quorum of Patroni's store
     text: >-
       It does not respond to {nodes}. Check its members and the network. If the store lost its data, start Patroni on the last

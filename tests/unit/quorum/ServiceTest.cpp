@@ -182,6 +182,23 @@ TEST_F(ServiceVerdicts, APartitionIsBetweenReadyNodes)
     EXPECT_EQ(mayLeave(), "");
 }
 
+TEST_F(ServiceVerdicts, ALostStoreIsNoOutageWhileClientsAreServedButNoNodeMayLeave)
+{
+    const char* rules = "exactly-one owner, majority";
+    const char* down = "'ready': false";
+    const QByteArray owner = "'ready': false, 'leader': true, 'problems': [{'id': "
+                             "'store-unreachable', 'text': 'No store.', 'effect': 'degraded'}], ";
+    const QByteArray serving = owner + "'serving': true";
+    const QByteArray refusing = owner + "'serving': false";
+    for (const char* other : {down, ""}) {
+        EXPECT_EQ(poll(rules, {serving.data(), other, other}), "degraded: No store");
+        EXPECT_FALSE(hasLostQuorum(verdict));
+        EXPECT_EQ(mayLeave(), "");
+    }
+    EXPECT_THAT(poll(rules, {refusing.data(), down, down}), HasSubstr("not-serving"));
+    EXPECT_THAT(poll(rules, {serving.data(), "'leader': true", down}), HasSubstr("not-serving"));
+}
+
 TEST_F(ServiceVerdicts, ASystemsOwnQuorumDecidesWhetherItServes)
 {
     const char* down = "'ready': false";
