@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/Availability.h"
 
+#include <QJsonArray>
+
 #include <algorithm>
 
 namespace quorate::run {
@@ -23,18 +25,58 @@ Text subjectOf(const ProbeRecord& probe)
                : Text::tr("%1 from a test client on %2").arg(probe.title, Text::list(sources));
 }
 
+/// %1 is the subject. A plain "served" covers the whole run, so it needs data for all of it.
+Text resultOf(const ProbeRecord& probe, bool hasGaps)
+{
+    const Millis longest = probe.longestInterruption();
+    if (!probe.spans.back().isServed) {
+        return Text::tr("%1 were failing when last tested");
+    }
+    if (longest > kBriefInterruption) {
+        return Text::tr("%1 were interrupted");
+    }
+    if (longest > Millis(0)) {
+        return hasGaps ? Text::tr("%1 were interrupted") : Text::tr("%1 were served");
+    }
+    return hasGaps ? Text::tr("%1 were served whenever they were tested")
+                   : Text::tr("%1 were served throughout");
+}
+
+/// A brief interruption that is over needs no explanation.
+Text lastFailureText(const ProbeRecord& probe)
+{
+    const auto last = std::find_if(probe.spans.rbegin(), probe.spans.rend(),
+                                   [](const ProbeSpan& span) { return !span.reason.isEmpty(); });
+    if (last == probe.spans.rend()
+        || (probe.spans.back().isServed && probe.longestInterruption() <= kBriefInterruption)) {
+        return {};
+    }
+    return Text::tr("Last failure: %1").arg(last->reason);
+}
+
+Text noDataReasonText(const ProbeRecord& probe)
+{
+    return probe.noDataReason.isEmpty()
+               ? Text()
+               : Text::tr("The probe had no result: %1").arg(probe.noDataReason);
+}
+
+QJsonArray spansJson(const ProbeRecord& probe)
+{
+    ProbeRecord inEnglish = probe;
+    for (ProbeSpan& span : inEnglish.spans) {
+        span.reason = span.reason.english();
+    }
+    return toJson(inEnglish).value(u"spans").toArray();
+}
+
 Text verdictOn(const ProbeRecord& probe, bool hasGaps)
 {
     if (std::ranges::none_of(probe.spans, &ProbeSpan::isServed)) {
         return Text::tr("%1 were not served").arg(subjectOf(probe));
     }
     const Millis longest = probe.longestInterruption();
-    Text verdict = (!probe.spans.back().isServed   ? Text::tr("%1 were failing when last tested")
-                    : longest > kBriefInterruption ? Text::tr("%1 were interrupted")
-                    : longest > Millis(0)          ? Text::tr("%1 were served")
-                    : !hasGaps                     ? Text::tr("%1 were served throughout")
-                               : Text::tr("%1 were served whenever they were tested"))
-                       .arg(subjectOf(probe));
+    Text verdict = resultOf(probe, hasGaps).arg(subjectOf(probe));
     if (longest == Millis(0)) {
         return verdict;
     }
@@ -55,8 +97,10 @@ Availability availabilityOf(const RunView& view, TimePoint now)
     }
     const TimePoint start = *std::max(view.startedAt, view.window.earliestStart);
     if (probe.spans.empty()) {
-        return {.sentence = Text::tr("%1 have not been tested, so availability is not verified.")
-                                .arg(probe.title),
+        return {.sentence = Text::sentences(
+                    {Text::tr("%1 have not been tested, so availability is not verified.")
+                         .arg(probe.title),
+                     noDataReasonText(probe)}),
                 .unwatched = std::max(view.endedAt.value_or(now) - start, Millis(0))};
     }
     const bool isInGap = !view.gaps.empty() && view.gaps.back().until > now;
@@ -66,8 +110,9 @@ Availability availabilityOf(const RunView& view, TimePoint now)
         return std::clamp(double(part.count()) / double(whole.count()), 0.0, 1.0);
     };
     Availability out;
-    const auto addGap = [&out](Millis gap) {
-        out.unwatched += gap < kUnwatchedMin ? Millis(0) : gap;
+    const Millis gapMin = probe.noDataReason.isEmpty() ? kUnwatchedMin : Millis(0);
+    const auto addGap = [&out, gapMin](Millis gap) {
+        out.unwatched += gap < gapMin ? Millis(0) : gap;
     };
     TimePoint reached = start;
     for (const ProbeSpan& span : probe.spans) {
@@ -83,8 +128,11 @@ Availability availabilityOf(const RunView& view, TimePoint now)
         {verdictOn(probe, hasGaps),
          probe.spans.front().isServed ? Text()
                                       : Text::tr("They were already failing at the first test"),
-         hasGaps ? Text::tr("There is no data for %1 of the run").arg(toDurationText(out.unwatched))
-                 : Text()});
+         lastFailureText(probe),
+         hasGaps ? Text::tr("There is no data for %1 of the run")
+                       .arg(toDurationText(std::max<Millis>(out.unwatched, Seconds(1))))
+                 : Text(),
+         hasGaps ? noDataReasonText(probe) : Text()});
     return out;
 }
 
@@ -100,7 +148,8 @@ QJsonValue availabilityJson(const RunView& view, TimePoint now)
                        {QStringLiteral("longestInterruptionMs"),
                         view.probe.spans.empty() ? QJsonValue() : longest},
                        {QStringLiteral("noDataMs"), qint64(shown.unwatched.count())},
-                       {QStringLiteral("spans"), toJson(view.probe).value(u"spans")}};
+                       {QStringLiteral("noDataReason"), view.probe.noDataReason.english()},
+                       {QStringLiteral("spans"), spansJson(view.probe)}};
 }
 
 } // namespace quorate::run

@@ -13,6 +13,9 @@ namespace quorate::run {
 void ProbeRecord::add(const ProbeRecord& later)
 {
     title = later.title;
+    if (!later.noDataReason.isEmpty()) {
+        noDataReason = later.noDataReason;
+    }
     for (ProbeSpan span : later.spans) {
         // A slow host may report after its successor, and then fills the gaps.
         for (const TimePoint end = span.until; span.from < end; span.from = span.until) {
@@ -26,6 +29,7 @@ void ProbeRecord::add(const ProbeRecord& later)
             if (last != nullptr && last->until == span.from && last->isServed == span.isServed
                 && last->source == span.source) {
                 last->until = span.until;
+                last->reason = span.reason.isEmpty() ? last->reason : span.reason;
             } else {
                 spans.insert(next, span);
             }
@@ -50,23 +54,30 @@ QJsonObject toJson(const ProbeRecord& record)
 {
     QJsonArray spans;
     for (const ProbeSpan& span : record.spans) {
-        spans.append(QJsonObject{{QStringLiteral("from"), toIso(span.from)},
-                                 {QStringLiteral("until"), toIso(span.until)},
-                                 {QStringLiteral("served"), span.isServed},
-                                 {QStringLiteral("source"), span.source.value}});
+        QJsonObject one{{QStringLiteral("from"), toIso(span.from)},
+                        {QStringLiteral("until"), toIso(span.until)},
+                        {QStringLiteral("served"), span.isServed},
+                        {QStringLiteral("source"), span.source.value}};
+        if (!span.reason.isEmpty()) {
+            putText(one, "reason", span.reason);
+        }
+        spans.append(one);
     }
     QJsonObject object{{QStringLiteral("spans"), spans}};
     putText(object, "title", record.title);
+    if (!record.noDataReason.isEmpty()) {
+        putText(object, "noDataReason", record.noDataReason);
+    }
     return object;
 }
 
 ProbeRecord probeRecordFrom(const QJsonObject& object)
 {
     JsonReader in(object);
-    ProbeRecord record{.title = textIn(in, "title")};
+    ProbeRecord record{.title = textIn(in, "title"), .noDataReason = textIn(in, "noDataReason")};
     for (JsonReader& span : in.objects("spans")) {
         record.spans.push_back({span.time("from"), span.time("until"), span.boolean("served"),
-                                NodeId{span.string("source")}});
+                                NodeId{span.string("source")}, textIn(span, "reason")});
     }
     return record;
 }

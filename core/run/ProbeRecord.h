@@ -17,6 +17,7 @@ struct ProbeSpan {
     TimePoint until{};
     bool isServed = true;
     NodeId source{};
+    Text reason{}; ///< of its latest failure that gave one
     bool operator==(const ProbeSpan&) const = default;
 };
 
@@ -24,6 +25,7 @@ struct ProbeSpan {
 struct ProbeRecord {
     Text title{};                   ///< what was asked: "Reads"; empty: there is no probe
     std::vector<ProbeSpan> spans{}; ///< oldest first
+    Text noDataReason{};            ///< of the latest attempt that proved nothing
     bool operator==(const ProbeRecord&) const = default;
 
     /// Appends later spans, and joins those that continue one another.

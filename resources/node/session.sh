@@ -65,45 +65,22 @@ q_answer() { # MARKER NAME SCRIPT; q_errors must follow it in the pipeline
 
 q_errors() { exec tail -c 4096 4>&1 >&3; }
 
-# NAME SCRIPT. Repeats SCRIPT in the background, until its results are no longer taken.
+# NAME LOOP SCRIPT. Runs LOOP, which is probe.sh, in the background.
 q_probe_start() {
-  q_interval=0.5 q_seconds_max=2 q_untaken_max=20
-  q_dir=$q_lease_dir/probe.$1 q_untaken=0 q_previous=''
-  read -r q_from _ </proc/uptime && mkdir -p "$q_dir" || return
-  {
-    # Linux may share out the processors by session (autogroup).
-    # Beside our polls and checks, a request would time out on a busy host.
-    q_apart=$(command -v setsid)
-    while [ "$q_untaken" -lt "$q_untaken_max" ]; do
-      { sleep "$q_interval" || sleep 1; } &
-      # Through standard input, because the script may hold secrets.
-      printf '{ %s\n} </dev/null' "$2" | ${q_apart:+setsid} timeout -s KILL "$q_seconds_max" sh
-      case $? in
-        0) q_result=served ;;
-        125 | 126 | 127 | 213 | 214) q_result=unknown ;; # a missing program, not_verified, not_applicable
-        *) q_result=refused ;;
-      esac
-      if [ "$q_previous $q_result" = 'refused served' ]; then # the request may have waited for the outage to end
-        read -r q_until _ </proc/uptime
-        echo "refused $q_from $q_until" >>"$q_dir/new"
-        q_from=$q_until
-        sleep "$q_interval" & # so that the served span is never empty
-      fi
-      wait
-      read -r q_until _ </proc/uptime
-      if [ -e "$q_dir/new" ]; then q_untaken=$((q_untaken + 1)); else q_untaken=0; fi
-      echo "$q_result $q_from $q_until" >>"$q_dir/new" || break
-      q_from=$q_until q_previous=$q_result
-    done
-    rm -rf "$q_dir"
-  } >/dev/null 2>&1 &
+  q_dir=$q_lease_dir/probe.$1
+  mkdir -p "$q_dir" && chmod 700 "$q_dir" || return
+  # Linux may share out the processors by session (autogroup).
+  # Beside our polls and checks, a request would time out on a busy host.
+  q_apart=$(command -v setsid)
+  # Through standard input, because the script may hold secrets.
+  { printf %s "$3" | ${q_apart:+setsid} sh -c "$2" probe "$q_dir"; } >/dev/null 2>&1 &
 }
 
 q_probe_take() { # NAME [last]
   q_dir=$q_lease_dir/probe.$1
   read -r q_now _ </proc/uptime && echo "now $q_now"
   [ -e "$q_dir/new" ] && mv -f "$q_dir/new" "$q_dir/taken" &&
-    while read -r q_line; do echo "$q_line"; done <"$q_dir/taken"
+    while read -r q_line; do printf '%s\n' "$q_line"; done <"$q_dir/taken"
   [ $# = 1 ] || rm -rf "$q_dir"
 }
 

@@ -10,7 +10,9 @@ struct ClientAttempt {
     TimePoint from{};
     TimePoint until{};
     bool isServed = false;
-    NodeId source{}; ///< empty: this computer
+    NodeId source{};     ///< empty: this computer
+    Text reason{};       ///< why it was not served, if that is known
+    bool hasData = true; ///< false: it was starved or could not run, and proves nothing
 };
 
 /// Optional interface of a Platform: asks the service as a client would, read-only.
@@ -18,7 +20,7 @@ class ClientProbes {
 public:
     virtual ~ClientProbes() = default;
     [[nodiscard]] virtual Text title() const = 0; ///< what is asked: "Reads"
-    /// The attempts since the last call, without those that proved nothing. The first call starts
+    /// The attempts since the last call. The first call starts
     /// them. They end with `isLast`, or soon after the calls do.
     [[nodiscard]] virtual Async<std::vector<ClientAttempt>> collect(const NodeId& source,
                                                                     bool isLast) = 0;

@@ -76,18 +76,22 @@ void ClientWatch::collect(const NodeId& source, bool isLast)
         return;
     }
     using Attempts = std::vector<platform::ClientAttempt>;
-    deliver(
-        platform::askOffered<platform::ClientProbes>(
-            m_run.platform, [&](auto& probes) { return probes.collect(source, isLast); }),
-        this, [this, source](const Result<Attempts>& attempts) {
-            m_asking.erase(source);
-            ++m_emptyAnswers;
-            for (const platform::ClientAttempt& one : attempts.value_or(Attempts{})) {
-                m_pending.add({m_pending.title, {{one.from, one.until, one.isServed, one.source}}});
-                m_heardAt = m_run.clock.now();
-                m_emptyAnswers = 0;
-            }
-        });
+    deliver(platform::askOffered<platform::ClientProbes>(
+                m_run.platform, [&](auto& probes) { return probes.collect(source, isLast); }),
+            this, [this, source](const Result<Attempts>& attempts) {
+                m_asking.erase(source);
+                ++m_emptyAnswers;
+                for (const platform::ClientAttempt& one : attempts.value_or(Attempts{})) {
+                    if (!one.hasData) {
+                        m_pending.noDataReason = one.reason;
+                        continue;
+                    }
+                    m_pending.add({m_pending.title,
+                                   {{one.from, one.until, one.isServed, one.source, one.reason}}});
+                    m_heardAt = m_run.clock.now();
+                    m_emptyAnswers = 0;
+                }
+            });
 }
 
 NodeId ClientWatch::bestSource() const
@@ -120,17 +124,24 @@ NodeId ClientWatch::bestSource() const
 bool ClientWatch::isDue() const
 {
     const run::RunState& state = m_run.state;
-    if (m_pending.spans.empty() || state.live.overlay) {
-        return state.probe.title.isEmpty() && !state.live.overlay;
+    if (state.live.overlay) {
+        return false;
+    }
+    if (m_pending.spans.empty()) {
+        return state.probe.title.isEmpty()
+               || (state.probe.noDataReason.isEmpty() && !m_pending.noDataReason.isEmpty());
     }
     const bool isPaused = state.phase == run::RunPhase::Paused;
     const bool hasFailures = m_pending.longestInterruption() > Millis(0);
     const bool mayStopRun = m_run.plan.interruptionMax > Millis(0) && !isPaused
                             && state.nodesDown.empty() && state.watch.interruption == Millis(0)
                             && hasFailures;
+    // Other processes learn from the journal that the service is back.
+    const bool wasFailing = !state.probe.spans.empty() && !state.probe.spans.back().isServed;
     return mayStopRun
-           || m_run.clock.now() - m_takenAt
-                  >= (isPaused && !hasFailures ? kJournalIntervalPaused : kJournalInterval);
+           || m_run.clock.now() - m_takenAt >= (isPaused && !hasFailures && !wasFailing
+                                                    ? kJournalIntervalPaused
+                                                    : kJournalInterval);
 }
 
 } // namespace quorate::service

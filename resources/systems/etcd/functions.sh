@@ -23,11 +23,12 @@ probe_reads() (
   case $code in
     0 | 28) exit "$code" ;;
     7 | 22 | 52 | 56) ;;
-    *) not_verified "etcd cannot be asked at $endpoint." ;;
+    *) fail_unknown "etcd cannot be asked at $endpoint: curl ended with status $code." ;;
   esac
   own=${http_endpoint:-$endpoint}
+  members=$(etcd_disk_options) || fail_unknown "The other members of etcd cannot be read from its configuration."
   set -f
-  for host in $(etcd_disk_options | value_of initial-cluster | tr , '\n' | sed 's|.*://||; s/:[0-9]*$//'); do
+  for host in $(printf '%s\n' "$members" | value_of initial-cluster | tr , '\n' | sed 's|.*://||; s/:[0-9]*$//'); do
     if (http_endpoint=${own%%:*}://$host:${own##*:} read_health -f -m 0.3); then exit; fi
   done
   exit 1

@@ -117,9 +117,13 @@ find_galera() (
 
 # The read waits for the cluster's earlier writes, so it fails on a node that is cut off.
 probe_reads() {
-  [ "$kind" != arbiter ] || not_verified "An arbiter cannot be asked."
+  [ "$kind" != arbiter ] || fail_unknown "An arbiter cannot be asked."
   said=$(sql_seconds=0.9 sql 'set wsrep_sync_wait = 1; select count(*) from mysql.wsrep_cluster' 2>&1) && return
-  case $said in *denied* | *'No such file'*) not_verified "$said" ;; *) die "$said" ;; esac
+  case $?:$said in
+    124:*) die "MariaDB did not answer the read in time." ;;
+    12[567]:* | *denied* | *'No such file'* | *'unknown '[ov]*) fail_unknown "$said" ;;
+    *) die "$said" ;;
+  esac
 }
 
 check_dump_space() {

@@ -155,8 +155,12 @@ probe:
   title: Requests to the virtual address
   run: |
     results=$(vrrp_each proxy_ask_as_client)
-    proxy_failures "$results" || exit
-    case $results in *=responds*) ;; *) not_verified "The proxy serves only certain requests. Give the setting http-host or http-path." ;; esac
+    [ -n "$results" ] || fail_unknown "No virtual address is known."
+    if ! proxy_failures "$results"; then
+      curl -V >/dev/null || fail_unknown "curl cannot be run."
+      exit 1
+    fi
+    case $results in *=responds*) ;; *) fail_unknown "The proxy serves only certain requests. Give the setting http-host or http-path." ;; esac
 
 preflight:
   configuration:

@@ -15,8 +15,10 @@ protected:
     {
         EXPECT_TRUE(isLast || runner->state().nodeOut != source);
         const TimePoint from = std::exchange(askedAt, time.clock.now());
-        return isServed ? ready<Attempts>(Attempts{{from, askedAt, *isServed, source}})
-                        : ready<Attempts>(fail(ErrorKind::Transport, u"lost"_qs, u"Lost"_qs));
+        return isServed
+                   ? ready<Attempts>(Attempts{{from, askedAt, *isServed, source,
+                                               *isServed ? Text() : reason, *isServed || hasData}})
+                   : ready<Attempts>(fail(ErrorKind::Transport, u"lost"_qs, u"Lost"_qs));
     }
     /// Disturbs the probe once a node is out. Returns the sentence as the journal has it.
     std::string sentenceAfter(std::optional<bool> result, Millis duration, Millis gapBefore = {})
@@ -41,6 +43,8 @@ protected:
     }
 
     std::optional<bool> isServed = true; ///< nullopt: our connection is lost
+    Text reason;
+    bool hasData = true; ///< of an attempt that is not served
     TimePoint askedAt = plan.plannedAt;
     std::unique_ptr<service::Runner> runner;
 };
@@ -56,7 +60,22 @@ TEST_F(ProbedRun, AGapDoesNotDenyAnInterruption)
 {
     EXPECT_THAT(sentenceAfter(false, Seconds(1), Seconds(10)),
                 testing::ContainsRegex(
-                    "were served; the longest interruption was 1.. s. There is no data"));
+                    "were interrupted; the longest interruption was 1.. s. There is no data"));
+}
+
+TEST_F(ProbedRun, AFailureHasItsReason)
+{
+    reason = u"No primary"_qs;
+    EXPECT_THAT(sentenceAfter(false, Seconds(4)), testing::EndsWith("Last failure: No primary."));
+}
+
+TEST_F(ProbedRun, EvenOneStarvedAttemptIsNeitherServedNorAnInterruption)
+{
+    reason = u"Too busy"_qs;
+    hasData = false;
+    EXPECT_THAT(
+        sentenceAfter(false, Seconds(1)),
+        testing::ContainsRegex("whenever they were tested. There is no data for . s .*: Too busy"));
 }
 
 TEST_F(ProbedRun, ALostConnectionIsNoInterruption)

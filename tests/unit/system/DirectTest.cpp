@@ -115,6 +115,7 @@ TEST_F(Direct, AnInterruptionLastsUntilARequestIsAnswered)
         collectProbe(*platform, attempts);
     }
     EXPECT_EQ(refusedMs(attempts), 700 + 500 + 700);
+    EXPECT_EQ(attempts.at(1).reason.english(), u"HTTP status 503"_qs);
 }
 
 TEST_F(LocalHosts, AnInterruptionLastsUntilAProbeScriptIsAnswered)
@@ -128,6 +129,28 @@ TEST_F(LocalHosts, AnInterruptionLastsUntilAProbeScriptIsAnswered)
     }));
     collectProbe(*platform, attempts, true);
     EXPECT_GE(refusedMs(attempts), 500 + 800 - 10); // the uptime has steps of 10 ms
+}
+
+TEST_F(LocalHosts, AProbeScriptSaysWhatItSaw)
+{
+    for (const auto& [script, hasData, reason] :
+         {std::tuple(R"(echo first; printf "no \033primary\n\n" >&2; exit 1)", true,
+                     R"(no \x1bprimary)"),
+          std::tuple("sleep 60", true, "No response within 2 s"),
+          std::tuple("fail_unknown no client", false, "no client"),
+          std::tuple("exit 127", false, "It cannot run on a"),
+          std::tuple("while true; do true; done", false, "a was too busy")}) {
+        const auto platform = open(definitionWithProbe("run: '" + QByteArray(script) + '\''));
+        Attempts attempts;
+        ASSERT_TRUE(test::waitUntil([&] {
+            collectProbe(*platform, attempts);
+            return !attempts.empty();
+        }));
+        collectProbe(*platform, attempts, true);
+        EXPECT_FALSE(attempts.front().isServed) << script;
+        EXPECT_EQ(attempts.front().hasData, hasData) << script;
+        EXPECT_EQ(attempts.front().reason.english().toStdString(), reason);
+    }
 }
 
 TEST_F(Direct, BareCommandsAreSentAsTheyAreAndTakeOnlyPlainValues)

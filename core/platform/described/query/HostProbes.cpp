@@ -1,18 +1,57 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/described/query/HostProbes.h"
 
+#include "core/base/HostOutput.h"
 #include "core/base/ShellQuote.h"
+#include "core/base/VisibleText.h"
 #include "core/platform/described/host/Secrets.h"
 #include "core/platform/described/host/Substitution.h"
 
 namespace quorate::platform::described {
 namespace {
 
-constexpr Millis kAttemptMax = Seconds(2); ///< as in q_probe_start
+constexpr Millis kAttemptMax = Seconds(2); ///< as in resources/node/probe.sh
+/// If the next attempt comes later than this, the host has stood still.
+constexpr Millis kResultLifeMax = Seconds(3);
 
 Millis uptimeIn(const QByteArray& seconds)
 {
     return std::chrono::round<Millis>(std::chrono::duration<double>(seconds.toDouble()));
+}
+
+/// `words` are a line of resources/node/probe.sh.
+void addAttempt(HostProbes::Attempts& attempts, const QByteArrayList& words, TimePoint bootedAt,
+                const NodeId& source)
+{
+    const QByteArray& result = words[0];
+    const QString said = QString::fromUtf8(words.mid(3).join(' ')).trimmed();
+    const Text starved = Text::tr("%1 was too busy").arg(source.value);
+    const TimePoint from = bootedAt + uptimeIn(words[1]);
+    const TimePoint until = bootedAt + uptimeIn(words[2]);
+    ClientAttempt attempt{from, std::min(until, from + kResultLifeMax), result == "served", source};
+    attempt.hasData = attempt.isServed || result == "refused" || result == "timeout";
+    if (result == "starved") {
+        attempt.reason = starved;
+    } else if (!said.isEmpty()) {
+        attempt.reason = hostOutput(visibleText(said));
+    } else if (result == "timeout") {
+        attempt.reason = Text::tr("No response within %1").arg(toDurationText(kAttemptMax));
+    } else if (!attempt.hasData) {
+        attempt.reason = Text::tr("It cannot run on %1").arg(source.value);
+    }
+    attempts.push_back(attempt);
+    if (attempt.until < until) {
+        attempts.push_back({attempt.until, until, false, source, starved, false});
+    }
+}
+
+/// Empty if the node has not responded.
+Text responseText(const Result<Answer>& answer)
+{
+    if (!answer) {
+        return answer.error().code == u"connection-refused" ? answer.error().message : Text();
+    }
+    return answer->status ? Text::tr("HTTP status %1").arg(*answer->status) : Text();
 }
 
 } // namespace
@@ -40,11 +79,8 @@ Async<HostProbes::Attempts> HostProbes::collect(const NodeId& source, bool isLas
             const QByteArrayList words = line.split(' ');
             if (words.size() == 2 && words[0] == "now") { // the quickest answer is the most exact
                 loop->bootedAt = std::min(loop->bootedAt, m_hosts.now() - uptimeIn(words[1]));
-            } else if (words.size() == 3 && (words[0] == "served" || words[0] == "refused")
-                       && loop->bootedAt != TimePoint::max()) {
-                attempts.push_back({loop->bootedAt + uptimeIn(words[1]),
-                                    loop->bootedAt + uptimeIn(words[2]), words[0] == "served",
-                                    source});
+            } else if (words.size() >= 3 && loop->bootedAt != TimePoint::max()) {
+                addAttempt(attempts, words, loop->bootedAt, source);
             }
         }
         return attempts;
@@ -61,7 +97,9 @@ Async<HostProbes::Attempts> HostProbes::startLoop(const NodeId& source)
     const QString script = m_hosts.definition()->probe.run.text;
     const auto start = [=, this](const QByteArray& exports) {
         const QByteArray whole = assignments(m_hosts.variables(source)) + exports + script.toUtf8();
-        return m_hosts.run(source, "q_probe_start " + name + ' ' + shellQuote(whole),
+        return m_hosts.run(source,
+                           "q_probe_start " + name + ' ' + shellQuote(nodeScript("probe.sh")) + ' '
+                               + shellQuote(whole),
                            kRequestTimeout, {}, {QStringLiteral("q_probe_start")});
     };
     return andThen(andThen(m_hosts.secrets().exportsFor(script), start),
@@ -75,24 +113,25 @@ Async<HostProbes::Attempts> HostProbes::sendRequests()
     const TimePoint from = continues ? m_answeredAt : sentAt;
     const bool wasRefused = std::exchange(m_wasRefused, false) && continues;
     const auto servedAfter = std::make_shared<std::optional<Millis>>(); // by the quickest node
-    const auto responds = [=, this](const Result<Answer>& one) -> Result<bool> {
+    const auto responds = [=, this](const Result<Answer>& one) -> Result<Text> {
         if (one && one->ok && !*servedAfter) {
             *servedAfter = m_hosts.now() - sentAt;
         }
-        return one ? one->status.has_value() : one.error().code == u"connection-refused";
+        return responseText(one);
     };
-    std::vector<Async<bool>> sent;
+    std::vector<Async<Text>> sent;
     sent.reserve(m_hosts.file().nodes.size());
     for (const ClusterFileNode& node : m_hosts.file().nodes) {
-        sent.push_back(m_hosts.then<bool>(m_hosts.execute(node.id, m_hosts.definition()->probe.run,
+        sent.push_back(m_hosts.then<Text>(m_hosts.execute(node.id, m_hosts.definition()->probe.run,
                                                           m_hosts.variables(node.id), kAttemptMax),
                                           responds));
     }
     return m_hosts.thenAll<Attempts>(
-        std::move(sent), [=, this](const std::vector<Result<bool>>& all) -> Result<Attempts> {
+        std::move(sent), [=, this](const std::vector<Result<Text>>& all) -> Result<Attempts> {
             m_answeredAt = m_hosts.now();
-            if (std::ranges::none_of(all, [](const auto& one) { return one.value_or(false); })
-                || from < m_hosts.around().clock->awakeSince()) {
+            const auto response =
+                std::ranges::find_if(all, [](const auto& one) { return one && !one->isEmpty(); });
+            if (response == all.end() || from < m_hosts.around().clock->awakeSince()) {
                 return Attempts{}; // the fault may be on our side
             }
             const std::optional<Millis> wait = *servedAfter;
@@ -100,7 +139,7 @@ Async<HostProbes::Attempts> HostProbes::sendRequests()
             if (wasRefused && wait) { // the request may have waited for the outage to end
                 return Attempts{{from, from + *wait, false}, {from + *wait, m_answeredAt, true}};
             }
-            return Attempts{{from, m_answeredAt, wait.has_value()}};
+            return Attempts{{from, m_answeredAt, wait.has_value(), {}, wait ? Text() : **response}};
         });
 }
 
