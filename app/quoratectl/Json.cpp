@@ -6,6 +6,7 @@
 #include "core/domain/Figures.h"
 #include "core/quorum/Service.h"
 #include "core/run/InspectionText.h"
+#include "core/run/Unserved.h"
 #include "core/service/team/OtherRuns.h"
 
 namespace quorate::ctl {
@@ -135,7 +136,8 @@ QJsonValue attentionJson(const std::optional<run::Attention>& attention)
     }
     return QJsonObject{{QStringLiteral("code"), attention->code},
                        {QStringLiteral("title"), attention->title.english()},
-                       {QStringLiteral("unharmed"), attention->unharmed.english()},
+                       {QStringLiteral("unharmed"), unharmedText(*attention).english()},
+                       {QStringLiteral("outage"), unservedText(*attention).english()},
                        {QStringLiteral("next"), attention->next.english()}};
 }
 
@@ -271,7 +273,7 @@ QJsonObject summaryOf(const run::RunSummary& view)
                     {QStringLiteral("planHash"), view.planHash},
                     {QStringLiteral("versionUnverified"), view.isUnverified},
                     {QStringLiteral("securityFixBlocked"), view.hasBlockedFix},
-                    {QStringLiteral("sentence"), view.sentence.english()},
+                    {QStringLiteral("sentence"), run::outageFirst(view, view.sentence).english()},
                     {QStringLiteral("attention"), attentionJson(view.attention)}};
     if (view.scheduledFor) {
         out[u"scheduledFor"] = toIso(*view.scheduledFor);

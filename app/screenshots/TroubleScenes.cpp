@@ -232,6 +232,26 @@ QWidget* failedUpgrade(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window.get();
 }
 
+QWidget* stoppedInOutage(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    fixtures::FixtureUpgradeService upgrades;
+    fixtures::FixtureRunService runs;
+    fixtures::FailedUpgrade night(upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs);
+    run::RunView view = night.stopAt(runs, u"kv-2"_qs);
+    night.nodes.front().state = NodeState::NotReady;
+    const TimePoint failedAt = fixtures::sceneTime() - Seconds(36);
+    const NodeId source{u"kv-3"_qs};
+    view.startedAt = failedAt - Seconds(100);
+    view.probe = {
+        Text::tr("Reads"),
+        {{*view.startedAt, failedAt, true, source},
+         {failedAt, fixtures::sceneTime(), false, source, Text::tr("HTTP status %1").arg(503)}}};
+    stage = std::make_unique<Stage>(theme, fleet(night.status()));
+    stage->runs.add(view);
+    stage->window->showRun(view.id);
+    return stage->window.get();
+}
+
 QWidget* rollbackPlan(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     failedUpgrade(stage, theme)->findChild<QAbstractButton*>(u"rollBackRunButton"_qs)->click();
@@ -295,6 +315,7 @@ std::vector<Scene> troubleScenes()
         {QStringLiteral("cleanup-empty"), noCleanup},
         {QStringLiteral("run-obligations-left"), obligationsOfRun},
         {QStringLiteral("run-failed-upgrade"), failedUpgrade},
+        {QStringLiteral("run-stopped-in-outage"), stoppedInOutage},
         {QStringLiteral("run-of-colleague"), colleaguesRun},
         {QStringLiteral("take-over"), takeOverQuestion},
         {QStringLiteral("run-scheduled"), scheduledUpgrade},

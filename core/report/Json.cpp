@@ -6,6 +6,7 @@
 #include "core/report/PackageChanges.h"
 #include "core/run/Availability.h"
 #include "core/run/InspectionText.h"
+#include "core/run/Unserved.h"
 
 #include <QJsonArray>
 
@@ -133,7 +134,8 @@ QJsonValue attentionJson(const std::optional<run::Attention>& attention)
     }
     return QJsonObject{{QStringLiteral("code"), attention->code},
                        {QStringLiteral("title"), attention->title.english()},
-                       {QStringLiteral("unharmed"), attention->unharmed.english()},
+                       {QStringLiteral("unharmed"), unharmedText(*attention).english()},
+                       {QStringLiteral("outage"), unservedText(*attention).english()},
                        {QStringLiteral("next"), attention->next.english()}};
 }
 

@@ -6,6 +6,7 @@
 #include "core/run/Availability.h"
 #include "core/run/InspectionText.h"
 #include "core/run/StopCause.h"
+#include "core/run/Unserved.h"
 
 #include <algorithm>
 
@@ -38,7 +39,7 @@ doc::Banner resultBanner(const run::RunView& view, const procedure::Plan& plan,
     doc::Banner banner{
         isDoubtful ? u"doubtful"_qs : run::toString(view.phase),
         view.result().english(),
-        view.sentence.english(),
+        run::outageFirst(view, view.sentence).english(),
         {{u"Ticket"_qs, plan.ticket},
          {u"Take-over"_qs, Text::sentences(view.lineage.notes).english()},
          {u"Scope"_qs, scopeOf(view)},
@@ -291,8 +292,8 @@ doc::Document runDocument(const run::RunView& view, const procedure::Plan& plan,
             resultBanner(view, plan, history, now), runFacts(view, plan, now));
     if (const auto& attention = view.attention) {
         out.add(doc::Heading{u"Action required"_qs},
-                doc::Paragraph{Text::sentences({run::stopCauseOf(view).text(), attention->unharmed,
-                                                attention->next})
+                doc::Paragraph{Text::sentences({run::stopCauseOf(view).text(),
+                                                unharmedText(*attention), attention->next})
                                    .english()});
     }
     if (history.incidents.size() > kIncidentsInSummary) {

@@ -130,10 +130,11 @@ constexpr Wording kWordings[] = {
      QT_TRANSLATE_NOOP("Text", "Restore access to the node, then resume.")},
 };
 
+/// Empty if the run has begun, but holds nothing.
 Text unharmedOf(const procedure::Plan& plan, const RunState& state)
 {
     if (!state.nodesDown.empty()) {
-        return Text::tr("The outage continues until the stopped services are started again");
+        return Text::tr("The run has not confirmed the end of its planned outage");
     }
     if (state.nodeOut && stepAt(plan, state.current).span == procedure::Span::Spread) {
         return Text::tr("The product upgrades the other nodes automatically");
@@ -150,8 +151,7 @@ Text unharmedOf(const procedure::Plan& plan, const RunState& state)
     if (task != state.obligations.rend()) {
         return Text::tr("Pending cleanup: %1").arg(task->text());
     }
-    return state.current < 0 ? Text::tr("No changes were made to any node")
-                             : Text::tr("This run is not keeping any node out of service");
+    return state.current < 0 ? Text::tr("No changes were made to any node") : Text();
 }
 
 } // namespace
@@ -172,9 +172,14 @@ Attention attentionFor(const procedure::Plan& plan, const RunState& state, const
     Attention attention;
     attention.code = code;
     attention.error = std::move(error);
-    attention.unharmed = code == QLatin1String("drain-undone")
-                             ? Text::tr("Its users were not interrupted")
-                             : detail::unharmedOf(plan, state);
+    attention.unharmed = detail::unharmedOf(plan, state);
+    if (code == QLatin1String("drain-undone")) {
+        attention.unharmed = Text::tr("Its users were not interrupted");
+        attention.reassures = true;
+    } else if (attention.unharmed.isEmpty()) {
+        attention.unharmed = Text::tr("This run is not keeping any node out of service");
+        attention.reassures = true;
+    }
     attention.title = what; // a gate refusal needs no title
     for (const detail::Wording& wording : detail::kWordings) {
         if (code != QLatin1String(wording.code)) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/Availability.h"
 
-#include <QJsonArray>
-
 #include <algorithm>
 
 namespace quorate::run {
@@ -59,15 +57,6 @@ Text noDataReasonText(const ProbeRecord& probe)
     return probe.noDataReason.isEmpty()
                ? Text()
                : Text::tr("The probe had no result: %1").arg(probe.noDataReason);
-}
-
-QJsonArray spansJson(const ProbeRecord& probe)
-{
-    ProbeRecord inEnglish = probe;
-    for (ProbeSpan& span : inEnglish.spans) {
-        span.reason = span.reason.english();
-    }
-    return toJson(inEnglish).value(u"spans").toArray();
 }
 
 Text verdictOn(const ProbeRecord& probe, bool hasGaps)
@@ -149,7 +138,7 @@ QJsonValue availabilityJson(const RunView& view, TimePoint now)
                         view.probe.spans.empty() ? QJsonValue() : longest},
                        {QStringLiteral("noDataMs"), qint64(shown.unwatched.count())},
                        {QStringLiteral("noDataReason"), view.probe.noDataReason.english()},
-                       {QStringLiteral("spans"), spansJson(view.probe)}};
+                       {QStringLiteral("spans"), publicSpans(view.probe)}};
 }
 
 } // namespace quorate::run

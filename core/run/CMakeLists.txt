@@ -37,6 +37,7 @@ quorate_library(NAME run
     SnapshotJson.cpp
     StopCause.cpp
     TextJson.cpp
+    Unserved.cpp
     View.cpp
   LINKS quorate::procedure quorate::quorum quorate::domain
   PRIVATE_LINKS OpenSSL::Crypto)

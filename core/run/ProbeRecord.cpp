@@ -4,11 +4,24 @@
 #include "core/base/Json.h"
 #include "core/run/SnapshotJson.h"
 
-#include <QJsonArray>
-
 #include <algorithm>
 
 namespace quorate::run {
+namespace {
+
+QJsonObject spanJson(const ProbeSpan& span)
+{
+    QJsonObject one{{QStringLiteral("from"), toIso(span.from)},
+                    {QStringLiteral("until"), toIso(span.until)},
+                    {QStringLiteral("served"), span.isServed},
+                    {QStringLiteral("source"), span.source.value}};
+    if (!span.reason.isEmpty()) {
+        one[u"reason"] = span.reason.english();
+    }
+    return one;
+}
+
+} // namespace
 
 void ProbeRecord::add(const ProbeRecord& later)
 {
@@ -54,10 +67,7 @@ QJsonObject toJson(const ProbeRecord& record)
 {
     QJsonArray spans;
     for (const ProbeSpan& span : record.spans) {
-        QJsonObject one{{QStringLiteral("from"), toIso(span.from)},
-                        {QStringLiteral("until"), toIso(span.until)},
-                        {QStringLiteral("served"), span.isServed},
-                        {QStringLiteral("source"), span.source.value}};
+        QJsonObject one = spanJson(span);
         if (!span.reason.isEmpty()) {
             putText(one, "reason", span.reason);
         }
@@ -69,6 +79,15 @@ QJsonObject toJson(const ProbeRecord& record)
         putText(object, "noDataReason", record.noDataReason);
     }
     return object;
+}
+
+QJsonArray publicSpans(const ProbeRecord& record)
+{
+    QJsonArray spans;
+    for (const ProbeSpan& span : record.spans) {
+        spans.append(spanJson(span));
+    }
+    return spans;
 }
 
 ProbeRecord probeRecordFrom(const QJsonObject& object)

@@ -5,6 +5,7 @@
 #include "core/base/Text.h"
 #include "core/base/Time.h"
 
+#include <QJsonArray>
 #include <QJsonObject>
 
 #include <vector>
@@ -35,6 +36,8 @@ struct ProbeRecord {
 };
 
 [[nodiscard]] QJsonObject toJson(const ProbeRecord& record);
+/// The spans for reports and scripts, without the sources of their texts.
+[[nodiscard]] QJsonArray publicSpans(const ProbeRecord& record);
 [[nodiscard]] ProbeRecord probeRecordFrom(const QJsonObject& object);
 
 } // namespace quorate::run

@@ -113,6 +113,14 @@ struct CommandOffer {
     bool operator==(const CommandOffer&) const = default;
 };
 
+/// That users are not served while a run is stopped. See Unserved.h.
+struct Unserved {
+    TimePoint seenAt{};
+    bool isCurrent = true;  ///< false: nothing is known about the time since
+    bool isAssumed = false; ///< see quorum::kLostSight
+    bool operator==(const Unserved&) const = default;
+};
+
 /// Why a run waits for a person.
 struct Attention {
     QString code;  ///< "gate-refused", "wrong-version", "limit-passed", "verification-failed", …
@@ -124,6 +132,8 @@ struct Attention {
     // The two parts of `title`; both are empty if it has no standard wording.
     Text summary{};
     Text detail{};
+    bool reassures = false;             ///< `unharmed` would mislead during an outage
+    std::optional<Unserved> unserved{}; ///< only in a view
     /// Whether the work itself went wrong. A run that is ended during such a pause has failed.
     [[nodiscard]] bool isFailure() const;
     bool operator==(const Attention&) const = default;
@@ -252,6 +262,7 @@ struct RunView : RunSummary {
     Lineage lineage{};
     std::vector<Gap> gaps{};             ///< oldest first
     std::optional<TimePoint> pausedAt{}; ///< the latest time
+    bool createsCluster = false;         ///< so there are no users yet
     bool operator==(const RunView&) const = default;
 };
 /// A run's title without the procedure's title: "Upgrade to 14.2.0".

@@ -2,6 +2,7 @@
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/plan/Notices.h"
 #include "core/procedure/plan/PlannedUpdates.h"
+#include "core/run/Unserved.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Progress.h"
 #include "core/run/detail/Spans.h"
@@ -556,7 +557,9 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
         forecastFrom(plan, state, now, view);
     }
     view.sentence = sentenceOf(plan, state, view);
-    if (!procedure::createsCluster(plan.purpose)) {
+    view.createsCluster = procedure::createsCluster(plan.purpose);
+    noteUnserved(view, plan, state, now);
+    if (!view.createsCluster) {
         view.quorumNotice = quorumNoticeOf(view);
     }
     return view;

@@ -79,7 +79,8 @@ bool IncidentCard::showStoppedRun(const service::ClusterStatus& status,
         return false;
     }
     const bool isOwn = view && view->attention;
-    const bool hasFailed = isOwn && view->attention->isFailure();
+    const bool hasFailed =
+        isOwn && (view->attention->isFailure() || need->severity == Severity::Error);
     const run::StopCause cause =
         isOwn ? run::stopCauseOf(*view) : run::StopCause{.detail = need->text};
     BarActions actions = actionsFor(ways);

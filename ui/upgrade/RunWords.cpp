@@ -2,6 +2,7 @@
 #include "ui/upgrade/RunWords.h"
 
 #include "core/run/InspectionText.h"
+#include "core/run/Unserved.h"
 #include "core/service/run/Rollback.h"
 #include "ui/cluster/ScheduleText.h"
 #include "ui/common/Format.h"
@@ -163,20 +164,24 @@ QString runStateText(const run::RunView& view, TimePoint now)
 ProblemCard::Content stopCard(const run::RunView& view, run::StopCause cause, const Text& advice,
                               const service::ClusterStatus* status, TimePoint now)
 {
-    const run::Attention attention = view.attention.value_or(run::Attention());
+    const run::Attention attention =
+        status != nullptr ? run::attentionNow(view, status->assessment, status->assessedAt)
+                          : view.attention.value_or(run::Attention());
     if (const Text refused = refusedCheckText(view); !refused.isEmpty()) {
         cause = {.title = refused, .detail = attention.title};
     }
     const bool isGuided = stoppedBecause(view, "manual"); // GuidedStep shows the instructions
-    TextList state{attention.unharmed};
+    TextList state{unharmedText(attention)};
     if (status != nullptr && !isGuided) {
-        state = {service::serviceText(*status),
+        state = {attention.unserved ? Text() : service::serviceText(*status),
                  cause.error.isEmpty() ? stoppedNodeText(view, *status->snapshot) : Text(),
-                 attention.unharmed};
+                 unharmedText(attention)};
         cause.error = cause.error.isEmpty() ? ownErrorOfNode(view, *status) : cause.error;
     }
-    return {attention.isFailure() ? Glyph::Cross : Glyph::Triangle,
-            attention.isFailure() ? Tone::Bad : Tone::Warn,
+    cause.title = Text::join({unservedText(attention), cause.title}, ". ");
+    const bool isBad = attention.isFailure() || attention.unserved;
+    return {isBad ? Glyph::Cross : Glyph::Triangle,
+            isBad ? Tone::Bad : Tone::Warn,
             cause.title.isEmpty() ? markOf(view.phase).word
                                   : localTimes(cause.title.translated(), now),
             localTimes(Text::join({cause.detail, cause.error}, "\n").translated(), now),

@@ -9,6 +9,7 @@
 #include "core/base/Text.h"
 #include "core/domain/ClusterTraits.h"
 #include "core/run/Availability.h"
+#include "core/run/Unserved.h"
 #include "core/service/run/Rollback.h"
 #include "core/service/run/StopAdvice.h"
 
@@ -229,7 +230,7 @@ private:
             line[QStringLiteral("files")] = QJsonArray::fromStringList(files);
             printJson(line);
         } else {
-            printHead(headlineOf(view));
+            printHead(run::outageFirst(view, headlineOf(view)));
             if (!view.probe.title.isEmpty()) {
                 print(run::availabilityOf(view, m_session.now()).sentence);
             }
@@ -386,7 +387,9 @@ void printStop(Session& session, const run::RunView& view)
     } else if (view.attention->title != view.sentence) {
         print(view.attention->title);
     }
-    print(view.attention->unharmed);
+    if (const Text unharmed = unharmedText(*view.attention); !unharmed.isEmpty()) {
+        print(unharmed);
+    }
     const bool canRollBack =
         service::canRollBack(session.services().runs(), session.services().upgrades(), view);
     print(service::adviceOnStop(view, cause, canRollBack).text);

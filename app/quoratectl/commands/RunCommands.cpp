@@ -9,6 +9,7 @@
 #include "app/quoratectl/commands/team/OtherRunCommands.h"
 #include "core/run/Availability.h"
 #include "core/run/Machine.h"
+#include "core/run/Unserved.h"
 #include "core/service/run/Rollback.h"
 
 #include <QDateTime>
@@ -178,6 +179,9 @@ void sayRun(Session& session)
         printJson({{QStringLiteral("run"), shown}});
         session.end(kDone);
         return;
+    }
+    if (view->attention && view->attention->unserved) {
+        printHead(Text::sentences({unservedText(*view->attention)}));
     }
     printHead(view->title);
     print(

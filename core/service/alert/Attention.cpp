@@ -3,6 +3,7 @@
 
 #include "core/domain/PlatformFacts.h"
 #include "core/run/StopCause.h"
+#include "core/run/Unserved.h"
 #include "core/service/run/Headline.h"
 
 #include "core/domain/HostNotes.h"
@@ -137,7 +138,9 @@ public:
     }
     void addStopped(const run::RunView& view)
     {
-        list.emplace_back(stoppedRunNeed(view)).clusterName = m_status.identity.name;
+        const run::Attention stop =
+            run::attentionNow(view, m_status.assessment, m_status.assessedAt);
+        list.emplace_back(stoppedRunNeed(view, stop)).clusterName = m_status.identity.name;
     }
     void addRuns(const RunService& runs)
     {
@@ -399,14 +402,19 @@ Need runNeed(const run::RunSummary& run, const Text& title, const Text& text)
             .target = QStringLiteral("run:") + run.id.value};
 }
 
-Need stoppedRunNeed(const run::RunView& view)
+Need stoppedRunNeed(const run::RunView& view, const run::Attention& stop)
 {
-    const QString& code = view.attention->code;
+    const QString& code = stop.code;
     Need need = runNeed(view,
                         code == u"interrupted"    ? Text::tr("Run interrupted: %1")
                         : code == u"start-missed" ? Text::tr("Start missed: %1")
                                                   : Text::tr("Run needs attention: %1"),
                         run::stopCauseOf(view).text());
+    // The text identifies the stop, so an outage that comes and goes changes only the title.
+    if (stop.unserved) {
+        need.title = Text::join({unservedText(stop), need.title}, ". ");
+        need.severity = stop.unserved->isCurrent ? Severity::Error : Severity::Warning;
+    }
     if (code != u"start-held") {
         need.since = std::max(waitsSince(view), view.scheduledFor);
     }

@@ -38,8 +38,8 @@ struct Need {
 
 /// An item about a run, which leads to its page. %1 in `title` is the run's title.
 [[nodiscard]] Need runNeed(const run::RunSummary& run, const Text& title, const Text& text);
-/// For a run that has an `attention`.
-[[nodiscard]] Need stoppedRunNeed(const run::RunView& view);
+/// `stop` is the run's `attention`, or what run::attentionNow makes of it.
+[[nodiscard]] Need stoppedRunNeed(const run::RunView& view, const run::Attention& stop);
 
 /// Whether a reboot, or another act of ours that stops a voter, is in progress.
 [[nodiscard]] bool isTakingVoterAway(const ClusterService& service);

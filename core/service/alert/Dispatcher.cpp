@@ -35,10 +35,11 @@ bool isEntryDue(const OutboxEntry& entry, TimePoint now)
     return entry.dueAt <= now || entry.dueAt - now > kAlertRetry.delayMax;
 }
 
-/// A pool that drops from full to nearly full is no news.
+/// A pool that drops from full to nearly full is no news. An outage during a known stop is.
 bool coversNeed(const OutboxAlert& alert, const Need& need)
 {
-    return alert.isOpen()
+    const bool isWorse = need.kind == Need::Kind::Run && need.severity > alert.need.severity;
+    return alert.isOpen() && !isWorse
            && (eventOf(alert.need) == eventOf(need)
                || (need.kind == Need::Kind::Pool && nearlyFullId(alert.need.id) == need.id));
 }

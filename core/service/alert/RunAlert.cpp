@@ -25,7 +25,7 @@ std::optional<Need> runAlert(const run::RunView* before, const run::RunView& now
                     ? !now.attention->code.startsWith(u"lease-") // else it is the former stop
                     : before->attention && before->attention->code == now.attention->code
                           && before->stepNumber == now.stepNumber);
-        return isKnown ? std::nullopt : std::optional(stoppedRunNeed(now));
+        return isKnown ? std::nullopt : std::optional(stoppedRunNeed(now, *now.attention));
     }
     if (now.scheduledFor || (before != nullptr && !before->scheduledFor)) {
         return std::nullopt;

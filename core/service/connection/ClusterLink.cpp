@@ -445,7 +445,7 @@ void ClusterLink::followAcceptance()
 void ClusterLink::followKeychain()
 {
     if (m_context.prompter
-        || (!m_etcdError && std::ranges::all_of(m_polls->records(), isSeenToServe))) {
+        || (!m_etcdError && std::ranges::all_of(m_polls->records(), quorum::isSeenToServe))) {
         return;
     }
     m_missing.retry(m_context.clock->now(), [this] {

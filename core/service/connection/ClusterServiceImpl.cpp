@@ -2,6 +2,7 @@
 #include "core/service/connection/ClusterServiceImpl.h"
 
 #include "core/domain/ClusterTraits.h"
+#include "core/quorum/LostSight.h"
 #include "core/quorum/Service.h"
 #include "core/service/cluster/KeptPassword.h"
 #include "core/service/cluster/StatusWords.h"
@@ -169,7 +170,7 @@ void ClusterServiceImpl::publishSoon()
 bool ClusterServiceImpl::holdsBack(const ClusterStatus& status)
 {
     const auto isNew = [this](const quorum::Problem& problem) {
-        const bool isOfSilence = problem.id == quorum::kNotReady
+        const bool isOfSilence = problem.id == quorum::kNotReady || problem.id == quorum::kLostSight
                                  || (problem.id == quorum::kNoOwner && !problem.isOutage);
         return !isOfSilence
                && std::ranges::none_of(m_status->assessment.service.problems, [&](const auto& old) {

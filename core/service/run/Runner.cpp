@@ -5,6 +5,7 @@
 #include "core/platform/LeaseRefusal.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/run/Queries.h"
+#include "core/run/Unserved.h"
 #include "core/service/cluster/LeaseRelease.h"
 #include "core/service/run/ClientWatch.h"
 #include "core/service/run/Pace.h"
@@ -250,6 +251,7 @@ run::RunView Runner::view() const
     view.planHash = m_planHash;
     if (!run::isEnded(view.phase) && !m_clients->pending().spans.empty()) {
         view.probe.add(m_clients->pending());
+        run::noteUnserved(view, m_plan, m_state, m_clock.now());
     }
     return view;
 }

@@ -26,7 +26,8 @@ probe_reads() (
     *) fail_unknown "etcd cannot be asked at $endpoint: curl ended with status $code." ;;
   esac
   own=${http_endpoint:-$endpoint}
-  members=$(etcd_disk_options) || fail_unknown "The other members of etcd cannot be read from its configuration."
+  members=$(etcd_disk_options 2>/dev/null) || [ "$code" = 22 ] ||
+    fail_unknown "The other members of etcd cannot be read from its configuration."
   set -f
   for host in $(printf '%s\n' "$members" | value_of initial-cluster | tr , '\n' | sed 's|.*://||; s/:[0-9]*$//'); do
     if (http_endpoint=${own%%:*}://$host:${own##*:} read_health -f -m 0.3); then exit; fi

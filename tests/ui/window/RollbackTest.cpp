@@ -62,6 +62,17 @@ TEST_F(RunRollback, TakesTwoClicksAndNeverStartsByItself)
     EXPECT_EQ(runs.started.at(0).plan.rollsBack, id);
 }
 
+TEST_F(RunRollback, TheStoppedRunSaysFirstThatUsersAreNotServed)
+{
+    const RunId id = night->stopAt(runs, u"kv-2"_qs).id;
+    night->nodes.front().state = NodeState::NotReady;
+    open(night->status());
+    window->showRun(id);
+    EXPECT_TRUE(std::ranges::any_of(window->findChildren<QLabel*>(), [](const QLabel* label) {
+        return label->isVisible() && label->text().startsWith(u"Users are not served. \"Install");
+    }));
+}
+
 TEST_F(RunRollback, IncludesAFailedNodeThatStillReportsTheFormerVersion)
 {
     const RunId id = night->stopAt(runs, u"kv-1"_qs).id;

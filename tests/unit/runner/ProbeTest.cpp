@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The client's view of a run, from the platform's attempts to the journal and the sentence.
 #include "core/run/Availability.h"
+#include "core/run/Unserved.h"
 #include "tests/unit/runner/RunnerFixture.h"
 
 namespace quorate::test {
@@ -128,6 +129,60 @@ TEST_F(PausedProbedRun, JournalsAnInterruptionWithinTenSeconds)
     probe(false, Seconds(4));
     probe(true, Seconds(10));
     EXPECT_GT(journalledInterruption(), Seconds(3));
+}
+
+TEST_F(PausedProbedRun, SaysFirstThatUsersAreNotServedForAsLongAsThatLasts)
+{
+    const auto said = [this] {
+        const run::RunView view = runner->view();
+        return outageFirst(view, unharmedText(view.attention.value())).english().toStdString();
+    };
+    const char* calm = "This run is not keeping any node out of service";
+    probe(false, Seconds(1));
+    EXPECT_EQ(said(), calm) << "one failure does not outweigh the polls";
+    probe(false, Seconds(3));
+    EXPECT_EQ(said(), "Users are not served");
+    probe(true, Seconds(1));
+    EXPECT_EQ(said(), calm);
+}
+
+TEST_F(PausedProbedRun, WithoutADriverAnOutageIsToldAsPastUntilTheClusterIsPolled)
+{
+    probe(false, Seconds(4));
+    runner->saveSamples();
+    const auto reader = make();
+    ASSERT_TRUE(reader->load());
+    const auto saidWith = [&](quorum::ServiceLevel level) {
+        return unservedText(attentionNow(reader->view(), {.service = {level}}, time.clock.now()))
+            .english()
+            .toStdString();
+    };
+    EXPECT_THAT(saidWith(quorum::ServiceLevel::Unknown),
+                testing::StartsWith("Users were not served when the run last checked (20"));
+    EXPECT_EQ(saidWith(quorum::ServiceLevel::NotServing), "Users are not served");
+    EXPECT_EQ(saidWith(quorum::ServiceLevel::Serving), "");
+}
+
+TEST(Unserved, WeighsTheProbeAgainstTheVerdict)
+{
+    const auto at = [](int seconds) { return TimePoint(Seconds(seconds)); };
+    const NodeId source{u"a"_qs};
+    quorum::Assessment verdict{.oldestInput = at(58)};
+    const auto isOutage = [&](const std::vector<run::ProbeSpan>& spans) {
+        run::RunView view;
+        view.phase = run::RunPhase::Paused;
+        view.probe.spans = spans;
+        return attentionNow(view, verdict, at(60)).unserved.has_value();
+    };
+    verdict.service.state = quorum::ServiceLevel::NotServing;
+    EXPECT_TRUE(isOutage({}));
+    EXPECT_TRUE(isOutage({{at(0), at(60)}})) << "reads may work while writes fail";
+    EXPECT_FALSE(isOutage({{at(0), at(59), false}, {at(59), at(60)}})) << "back since the poll";
+    verdict.service.state = quorum::ServiceLevel::Degraded;
+    EXPECT_FALSE(isOutage({{at(0), at(30), false, source}})) << "the failure is old";
+    EXPECT_TRUE(isOutage({{at(0), at(60), false, source}}));
+    verdict.verdicts = {{.node = source, .state = quorum::VoterState::Down}};
+    EXPECT_FALSE(isOutage({{at(0), at(60), false, source}})) << "only the probe's node is down";
 }
 
 TEST_F(PausedProbedRun, KeepsJournallingAfterASleep)

@@ -58,7 +58,19 @@ TEST(StoppedRun, WaitsSinceItPausedAndNotSinceItsStepBegan)
 {
     run::RunView view = fixtures::runPausedWrongVersion();
     view.pausedAt = fixtures::sceneTime() + Seconds(47);
-    EXPECT_EQ(stoppedRunNeed(view).since, view.pausedAt);
+    EXPECT_EQ(stoppedRunNeed(view, view.attention.value()).since, view.pausedAt);
+}
+
+TEST(StoppedRun, AnOutageComesFirstAndIsAnErrorButTheSameStop)
+{
+    const run::RunView view = fixtures::runPausedWrongVersion();
+    run::Attention stop = view.attention.value();
+    const Need calm = stoppedRunNeed(view, stop);
+    stop.unserved = run::Unserved{};
+    const Need urgent = stoppedRunNeed(view, stop);
+    EXPECT_EQ(urgent.title.english(), u"Users are not served. "_qs + calm.title.english());
+    EXPECT_EQ(urgent.severity, Severity::Error);
+    EXPECT_EQ(eventOf(urgent), eventOf(calm));
 }
 
 TEST_F(LeftOut, NeedsAPersonUntilItTakesWorkAgain)

@@ -106,6 +106,19 @@ protected:
     std::map<QString, std::vector<Alert>> got;
 };
 
+TEST_F(Dispatching, AStoppedRunAlertsOnceMoreWhenItBecomesAnOutage)
+{
+    Process& watcher = start({u"a"_qs});
+    watcher.sees = {need(Need::Kind::Run, u"c/run/1"_qs)};
+    for (const auto& [severity, sent] :
+         {std::pair(Severity::Warning, "+c/run/1"), std::pair(Severity::Error, "+c/run/1"),
+          std::pair(Severity::Warning, ""), std::pair(Severity::Error, "")}) {
+        watcher.sees.front().severity = severity;
+        pass(minutes(1));
+        EXPECT_EQ(take(), sent);
+    }
+}
+
 TEST_F(Dispatching, TroubleThatComesAndGoesIsOneAlertUntilItHasStayedAway)
 {
     Process& monitor = start({u"a"_qs});
