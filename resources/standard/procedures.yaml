@@ -65,7 +65,7 @@ procedures:
               peer-unreachable, backend-down, peers]
     checks: [{id: all-nodes-ready}, {id: no-foreign-work}]
     undo: To return to the newer version, upgrade again.
-    obligations: [{id: stopped, title: The service is stopped}]
+    obligations: [{id: stopped, title: Make sure that the service runs again}]
     steps:
       - outage:
           steps:

@@ -190,6 +190,30 @@ service_check() {
   esac
 }
 
+# [UNIT…]. The check after a start: each is still in the same start some seconds later. A service that crashes is active
+# for a moment, and with Restart= again and again.
+service_stays_up() (
+  [ $# -gt 0 ] || set -- "$unit"
+  watch_seconds=5
+  watch_seconds_after_crash=15
+  restarts_max=3
+  starts=''
+  for name; do
+    service_check "$name" || exit
+    starts="$starts $name=$(service_property InvocationID "$name") " || exit
+    [ "0$(service_property NRestarts "$name")" -eq 0 ] || watch_seconds=$watch_seconds_after_crash
+  done
+  sleep "$watch_seconds"
+  for name; do
+    service_check "$name" || exit
+    case $starts in *" $name=$(service_property InvocationID "$name") "*) continue ;; esac
+    echo "The service $name has crashed, and systemd has started it again."
+    service_error "$name"
+    [ "0$(service_property NRestarts "$name")" -lt "$restarts_max" ] || give_up
+    exit 1
+  done
+)
+
 service_restart() {
   systemctl reset-failed -- "${1:-$unit}" 2>/dev/null || true
   systemctl restart -- "${1:-$unit}" || service_failure "$@" || return 1

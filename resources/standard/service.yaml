@@ -68,13 +68,13 @@ actions:
   # This does not wait until the service is ready, which may need other nodes to be started first.
   start-service:
     run: systemctl start --no-block -- "$service"
-    check: service_check "$service"
+    check: service_stays_up "$service"
     takes-node-away: false
     repeatable: true
 
   start-stopped:
     run: service_enqueue start
-    check: service_check
+    check: service_stays_up
     takes-node-away: false
     repeatable: true
 

@@ -162,6 +162,21 @@ test_failed_start() {
 }
 gives_up() { [ "$(call service_check "$1" >/dev/null || echo $?)" = 215 ]; }
 
+test_start_lasts() {
+  start_unit steady 'ExecStart=sleep 600'
+  start_unit waiting Type=notify 'ExecStart=sleep 600' &
+  (unit=waiting && await is_in_state activating)
+  succeeds service_stays_up steady waiting
+  for restart in no always; do
+    start_unit "crashing-$restart" "Restart=$restart" 'ExecStart=sh -c "echo panic: bad page; sleep 3; exit 2"'
+    succeeds service_check
+    refuses 'It reported: panic: bad page' service_stays_up steady "$unit"
+  done
+  await is_in_state active
+  equal "$(call service_stays_up >/dev/null || echo $?)" 215
+  systemctl stop steady waiting crashing-always
+}
+
 test_one_restart() {
   start_unit counted "ExecStartPre=sh -c 'echo >>$work/starts'" 'ExecStart=sleep 600'
   succeeds service_restart_after true

@@ -25,7 +25,7 @@ values:
   - {id: started, title: Start of the restore, format: '[-0-9]+T[0-9:]+Z'}
   - {id: swapped, title: State of the snapshot, format: In place}
 obligations:
-  - {id: stopped, title: "etcd is stopped, and the unit's drop-in quorate-restore.conf keeps it from starting while the members' data may differ"}
+  - {id: stopped, title: "Make sure that etcd runs again; the unit's drop-in quorate-restore.conf keeps it from starting while the members' data may differ"}
 steps:
   - on-nodes:
       steps:

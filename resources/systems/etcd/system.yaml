@@ -311,6 +311,7 @@ actions:
     repeatable: true
   start-unless-running:
     run: '[ -z "$unit" ] || service_pid >/dev/null || { is_safe_to_start && service_enqueue start; }'
+    check: '[ -z "$unit" ] || service_stays_up'
     takes-node-away: false
     repeatable: true
 
@@ -329,7 +330,7 @@ actions:
   unpack-snapshot: {run: etcd_restore_unpack, takes-node-away: false, repeatable: true}
   stop-for-restore: {run: etcd_restore_stop, repeatable: true}
   swap-data: {run: etcd_restore_stop; etcd_restore_each etcd_restore_swap; echo "In place", takes-node-away: false, repeatable: true}
-  start-restored: {run: etcd_restore_start, check: "! etcd_restore_is_complete || service_check", takes-node-away: false, repeatable: true}
+  start-restored: {run: etcd_restore_start, check: "! etcd_restore_is_complete || service_stays_up", takes-node-away: false, repeatable: true}
   prove-write:
     run: |
       ! etcd_alarms | grep -q NOSPACE || die "The snapshot is restored, but its NOSPACE alarm returned with it: the database is full. Run etcd-reclaim-space."

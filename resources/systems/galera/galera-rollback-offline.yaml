@@ -24,7 +24,7 @@ values:
   - {id: position, title: Position in the cluster's history, format: 'none|[-0-9a-f]{36}:[0-9]+( recovered)?'}
   - {id: formed, title: History and cache of the new cluster, format: 'none|[-0-9a-f]{36}:-?[0-9]+:-?[0-9]+'}
 obligations:
-  - {id: stopped, title: The service is stopped}
+  - {id: stopped, title: Make sure that the service runs again}
 steps:
   - outage:
       steps:

@@ -266,7 +266,7 @@ actions:
   start-keepalived:
     title: Start keepalived
     run: vrrp_start
-    check: systemctl is-active -- "$keepalived_unit"
+    check: service_stays_up "$keepalived_unit"
     takes-node-away: false
     repeatable: true
 
@@ -280,6 +280,7 @@ actions:
       systemctl reset-failed -- "$unit" 2>/dev/null || true
       systemctl start -- "$unit" || service_failure
       systemctl -q is-active -- "$keepalived_unit" || vrrp_start
+    check: service_stays_up "$unit" "$keepalived_unit"
 
   replace-certificates: {run: certificates_replace proxy_reload proxy_serves}
 

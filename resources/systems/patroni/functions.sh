@@ -129,6 +129,9 @@ patroni_database() (
     "certificate=PostgreSQL replication|$file|key=$(postgres_file "$replica.sslkey" replication.sslkey)|$client_fields"
 )
 
+# Prints the service of the etcd member that runs beside Patroni, if there is one.
+patroni_store_unit() { case $kind in member | delayed) patroni_stopped_unit etcd ;; esac }
+
 # NAME. Prints the service that is set up to run this program.
 # The package alone, without a configuration, does not count.
 patroni_stopped_unit() (

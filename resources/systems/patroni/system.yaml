@@ -506,9 +506,10 @@ actions:
 
   start-stopped:
     run: |
-      for name in $(case $kind in member | delayed) patroni_stopped_unit etcd ;; esac) "$unit"; do
+      for name in $(patroni_store_unit) "$unit"; do
         service_enqueue start "$name"
       done
+    check: service_stays_up $(patroni_store_unit) "$unit"
 
   # It is not ready, so the cluster loses nothing that a quorum check would count.
   stop-former-primary: {run: patroni_stop_former_primary, takes-node-away: false, repeatable: true}
