@@ -316,7 +316,7 @@ Assessment assess(const ClusterSnapshot& snapshot, TimePoint now, const Policy& 
     }
     a.disagreements = detail::findDisagreements(evidence, !leavingPlanned.empty());
     // The rules stay broken, so that no node may leave. Two owners or none are still an outage.
-    if (a.state == ClusterState::Lost && detail::servesWithoutStore(evidence)) {
+    if (a.state == ClusterState::Lost && detail::servesWithoutStore(evidence, a)) {
         a.state = ClusterState::AtRisk;
     }
     a.service = detail::judgeService(evidence, a);

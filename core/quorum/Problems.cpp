@@ -291,13 +291,42 @@ void addConflicts(const Evidence& evidence, const Assessment& a, Problems& list)
     }
 }
 
+bool hasServingOwner(const Evidence& evidence)
+{
+    return std::ranges::any_of(evidence.fresh, [&](const Observation* answer) {
+        return isOwner(evidence, *answer) && testsService(answer) && isServing(answer);
+    });
+}
+
+/// The rule about the store's members, if it is broken while the owner has proved that it serves.
+const RuleCount* brokenStoreRule(const Evidence& evidence, const Assessment& a)
+{
+    const auto broken = std::ranges::find_if(a.rules, [](const RuleCount& count) {
+        return count.rule.kind == AvailabilityRule::Kind::Majority && !count.rule.role.isEmpty()
+               && count.margin < 0;
+    });
+    if (broken == a.rules.end() || a.state == ClusterState::Unknown || !hasServingOwner(evidence)) {
+        return nullptr;
+    }
+    return &*broken;
+}
+
+/// The count shows the loss before the owner notices it.
+void addLostStore(const Evidence& evidence, const Assessment& a, Problems& list)
+{
+    if (const RuleCount* rule = brokenStoreRule(evidence, a);
+        rule != nullptr && std::ranges::count(list, kStoreUnreachable, &Problem::id) == 0) {
+        list.push_back({kStoreUnreachable,
+                        {},
+                        withReason(Text::tr("A majority is lost, so no node may go offline"),
+                                   ruleText(evidence, *rule))});
+    }
+}
+
 /// The owner has proved that it serves, and the broken rules only ask for more nodes beside it.
 bool lacksOnlyStandbys(const Evidence& evidence, const Assessment& a)
 {
-    const auto proves = [&](const Observation* answer) {
-        return isOwner(evidence, *answer) && testsService(answer) && isServing(answer);
-    };
-    return !a.rules.empty() && std::ranges::any_of(evidence.fresh, proves)
+    return !a.rules.empty() && hasServingOwner(evidence)
            && std::ranges::all_of(a.rules, [](const RuleCount& count) {
                   return count.margin >= 0 || count.rule.kind == AvailabilityRule::Kind::AtLeast;
               });
@@ -343,8 +372,11 @@ QStringList peerKeysOf(const NodeRecord& node)
     return {node.last ? node.last->self.memberKey : node.id.value, node.id.value, node.name};
 }
 
-bool servesWithoutStore(const Evidence& evidence)
+bool servesWithoutStore(const Evidence& evidence, const Assessment& a)
 {
+    if (brokenStoreRule(evidence, a) != nullptr) {
+        return true;
+    }
     return std::ranges::any_of(evidence.fresh, [](const Observation* answer) {
         return testsService(answer) && isServing(answer)
                && std::ranges::count(answer->self.service.problems, kStoreUnreachable,
@@ -414,6 +446,7 @@ ServiceVerdict judgeService(const Evidence& evidence, const Assessment& a)
         addNotInstalled(evidence, list);
         addReported(evidence, list);
         if (evidence.traits().reportsService) {
+            addLostStore(evidence, a, list);
             addOwners(evidence, a, list);
             addPartition(evidence, list);
             doubtConflicts(evidence, list);

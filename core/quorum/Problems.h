@@ -15,8 +15,9 @@ inline constexpr QLatin1String kPeerUnreachable("peer-unreachable");
 /// The names by which `peers` may refer to this node.
 [[nodiscard]] QStringList peerKeysOf(const NodeRecord& node);
 
-/// Whether a node reports kStoreUnreachable, and has proved that it serves all the same.
-[[nodiscard]] bool servesWithoutStore(const Evidence& evidence);
+/// Whether a node has proved that it serves, although it reports kStoreUnreachable or the store's
+/// members have no majority.
+[[nodiscard]] bool servesWithoutStore(const Evidence& evidence, const Assessment& a);
 
 /// Whether the node could become an owner, and would then serve.
 [[nodiscard]] bool canSucceed(const Evidence& evidence, const Observation& answer);

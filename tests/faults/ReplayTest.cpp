@@ -104,7 +104,7 @@ TEST_P(FaultReplay, TheVerdictAgreesWithTheClientAndTheAdviceIsTheOneThatWorked)
 
 INSTANTIATE_TEST_SUITE_P(Systems, FaultReplay,
                          testing::Values(std::pair("etcd", 21), std::pair("galera", 14),
-                                         std::pair("keepalived", 30), std::pair("patroni", 30)),
+                                         std::pair("keepalived", 30), std::pair("patroni", 32)),
                          [](const auto& each) { return std::string(each.param.first); });
 
 } // namespace

@@ -199,6 +199,16 @@ TEST_F(ServiceVerdicts, ALostStoreIsNoOutageWhileClientsAreServedButNoNodeMayLea
     EXPECT_THAT(poll(rules, {serving.data(), "'leader': true", down}), HasSubstr("not-serving"));
 }
 
+TEST_F(ServiceVerdicts, TheCountShowsALostStoreBeforeTheOwnerDoes)
+{
+    const char* rules = "exactly-one owner, majority store";
+    const char* down = "'ready': false";
+    EXPECT_EQ(poll(rules, {"'ready': false, 'leader': true, 'serving': true", down, down}),
+              "degraded: A majority is lost, so no node may go offline (store: 0 ready, 2 needed)");
+    EXPECT_EQ(mayLeave(), "");
+    EXPECT_EQ(poll(rules, {"'leader': true", down, down}), "not-serving: ") << "without proof";
+}
+
 TEST_F(ServiceVerdicts, ASystemsOwnQuorumDecidesWhetherItServes)
 {
     const char* down = "'ready': false";
