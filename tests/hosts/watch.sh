@@ -78,6 +78,19 @@ case_probe_agrees() {
   ctl run report --report report
   # The time without data, which follows the verdict, grows while the paused run has no driver.
   grep -qF "$(availability .sentence | jq -r 'split(" There is no data")[0]')" report/*.html || fail "the report lacks the sentence"
+  expect_outage_comes_first
+}
+
+# Needs a paused run on etcd.
+expect_outage_comes_first() {
+  on_each "$hosts" 'systemctl stop etcd'
+  QUORATE_ALERT_COMMAND="tee -a $folder/alerts.json" exits 1 ctl run resume
+  expect_output '^Users are not served\. '
+  jq -se 'any(.kind == "run-waits" and .severity == "error" and (.title | test("Users are not served")))' alerts.json ||
+    fail "no alert says that users are not served"
+  ctl run show
+  expect_output '^Users were not served when the run last checked'
+  ctl recover etcd-start --param 'stabilisation=1 s' --yes
 }
 
 # The balancer keeps choosing an API server whose etcd member hangs, while the others serve.
