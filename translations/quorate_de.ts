@@ -9074,10 +9074,6 @@
         <translation>Stellen Sie den Zugang zum Knoten wieder her und setzen Sie den Lauf fort.</translation>
     </message>
     <message>
-        <source>The outage continues until the stopped services are started again</source>
-        <translation>Die Ausfallzeit dauert an, bis die gestoppten Dienste wieder gestartet sind</translation>
-    </message>
-    <message>
         <source>The product upgrades the other nodes automatically</source>
         <translation>Das Produkt aktualisiert die übrigen Knoten automatisch</translation>
     </message>
@@ -20732,10 +20728,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Alle Knoten werden gestoppt. Der Knoten mit den meisten Transaktionen bildet einen neuen Cluster, dem die anderen beitreten.</translation>
     </message>
     <message>
-        <source>The service is stopped</source>
-        <translation>Der Dienst ist gestoppt</translation>
-    </message>
-    <message>
         <source>Position in the cluster&apos;s history</source>
         <translation>Position in der Clusterhistorie</translation>
     </message>
@@ -21514,10 +21506,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Restart all clients afterwards: revisions can fall, and watches would then miss changes.</source>
         <translation>Starten Sie danach alle Clients neu: Die Revisionen können sinken, und Watches würden dann Änderungen verpassen.</translation>
-    </message>
-    <message>
-        <source>etcd is stopped, and the unit&apos;s drop-in quorate-restore.conf keeps it from starting while the members&apos; data may differ</source>
-        <translation>etcd ist gestoppt, und das Drop-in quorate-restore.conf der Unit verhindert den Start, solange die Daten der Mitglieder abweichen können</translation>
     </message>
     <message>
         <source>State of the snapshot</source>
@@ -26340,10 +26328,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>etcd auf {nodes} starten</translation>
     </message>
     <message>
-        <source>This member of Patroni&apos;s store is not running. Without a majority of them, Patroni demotes the primary.</source>
-        <translation>Dieses Mitglied des Speichers von Patroni läuft nicht. Ohne eine Mehrheit der Mitglieder stuft Patroni den Primärserver herab.</translation>
-    </message>
-    <message>
         <source>It does not respond to {nodes}. Check its members and the network. If the store lost its data, start Patroni on the last primary first: a node with an empty data folder would create a new database.</source>
         <translation>Von {nodes} aus antwortet er nicht. Prüfen Sie seine Mitglieder und das Netzwerk. Hat der Speicher seine Daten verloren, starten Sie Patroni zuerst auf dem letzten Primärserver: Ein Knoten mit leerem Datenordner würde eine neue Datenbank anlegen.</translation>
     </message>
@@ -28205,6 +28189,62 @@ Weitere Hilfe
     <message>
         <source>Check that no certificate was left out</source>
         <translation>Prüfen, dass kein Zertifikat ausgelassen wurde</translation>
+    </message>
+    <message>
+        <source>%1 was too busy</source>
+        <translation>%1 war überlastet</translation>
+    </message>
+    <message>
+        <source>No response within %1</source>
+        <translation>Keine Antwort innerhalb von %1</translation>
+    </message>
+    <message>
+        <source>It cannot run on %1</source>
+        <translation>Sie kann auf %1 nicht ausgeführt werden</translation>
+    </message>
+    <message>
+        <source>HTTP status %1</source>
+        <translation>HTTP-Status %1</translation>
+    </message>
+    <message>
+        <source>A majority is lost, so no node may go offline</source>
+        <translation>Eine Mehrheit ist verloren, daher darf kein Knoten offline gehen</translation>
+    </message>
+    <message>
+        <source>The run has not confirmed the end of its planned outage</source>
+        <translation>Der Lauf hat das Ende seiner geplanten Ausfallzeit nicht bestätigt</translation>
+    </message>
+    <message>
+        <source>Last failure: %1</source>
+        <translation>Letzter Fehler: %1</translation>
+    </message>
+    <message>
+        <source>The probe had no result: %1</source>
+        <translation>Die Testanfrage blieb ohne Ergebnis: %1</translation>
+    </message>
+    <message>
+        <source>No responding node served users when the run last checked (%1)</source>
+        <translation>Bei der letzten Prüfung des Laufs (%1) bediente kein antwortender Knoten Benutzer</translation>
+    </message>
+    <message>
+        <source>Users were not served when the run last checked (%1)</source>
+        <translation>Bei der letzten Prüfung des Laufs (%1) war der Dienst für Benutzer ausgefallen</translation>
+    </message>
+    <message>
+        <source>Make sure that the service runs again</source>
+        <translation>Sicherstellen, dass der Dienst wieder läuft</translation>
+    </message>
+    <message>
+        <source>Make sure that etcd runs again; the unit&apos;s drop-in quorate-restore.conf keeps it from starting while the members&apos; data may differ</source>
+        <translation>Sicherstellen, dass etcd wieder läuft; das Drop-in quorate-restore.conf der Unit verhindert den Start, solange die Daten der Mitglieder abweichen können</translation>
+    </message>
+    <message>
+        <source>This member of Patroni&apos;s store is not running. Without a majority of them, Patroni demotes the primary unless failsafe_mode is on.</source>
+        <translation>Dieses Mitglied des Speichers von Patroni läuft nicht. Ohne eine Mehrheit der Mitglieder stuft Patroni den Primärserver herab, sofern failsafe_mode nicht aktiv ist.</translation>
+    </message>
+    <message>
+        <source>Check its members and the network, and do not restart Patroni meanwhile. The primary keeps its role only with failsafe_mode, and only while it reaches every other member.</source>
+        <translation>Prüfen Sie seine Mitglieder und das Netzwerk, und starten Sie Patroni währenddessen nicht neu. Der Primärserver behält seine Rolle nur mit failsafe_mode und nur, solange er jedes andere Mitglied erreicht.</translation>
     </message>
 </context>
 <context>
