@@ -4,6 +4,7 @@
 #include "core/domain/OwnWords.h"
 #include "core/quorum/LostSight.h"
 #include "core/quorum/Service.h"
+#include "core/run/Unserved.h"
 #include "core/service/team/OtherRuns.h"
 
 #include <algorithm>
@@ -163,6 +164,16 @@ Headline headlineOf(const ClusterStatus& status, const RunViewPtr& active)
                     Text::sentences({quorum::lostSightHeadline(), work, why, absent})};
         }
         return {state, head, Text::sentences({work, why, absent})};
+    }
+    // The probe can see what no node does, such as a failed load balancer.
+    if (active && active->attention) {
+        if (const run::Attention stop = run::attentionNow(*active, now, status.assessedAt);
+            stop.unserved) {
+            return {ClusterState::Lost, unservedText(stop),
+                    Text::sentences(
+                        {Text::tr("%1 were failing when last tested").arg(active->probe.title),
+                         work, absent})};
+        }
     }
     // With a problem or work in progress, the count does not tell how many failures are tolerated.
     const bool isCountEnough = now.service.headline.isEmpty()

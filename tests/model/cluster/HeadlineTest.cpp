@@ -85,6 +85,18 @@ TEST(Headline, DoesNotCountOnTheRoleOfANodeThatARunHasTaken)
     EXPECT_FALSE(headlineOf(status, view).rest.english().contains(u"Survives"));
 }
 
+TEST(Headline, DoesNotContradictTheProbeOfAStoppedRun)
+{
+    ClusterStatus status = statusWith(fixtures::proxyPair().identity, {Up, Up});
+    auto view = std::make_shared<run::RunView>();
+    view->phase = run::RunPhase::Paused;
+    view->attention.emplace();
+    view->probe = {u"Reads"_qs, {{status.assessedAt - Seconds(5), status.assessedAt, false}}};
+    EXPECT_EQ(headlineOf(status, view).head.english(), u"Users are not served"_qs);
+    status.assessedAt += Seconds(60);
+    EXPECT_EQ(headlineOf(status, view).state, quorum::ClusterState::Quorate);
+}
+
 TEST(Headline, AssumesAnOutageIfNoRespondingNodeServes)
 {
     const ClusterStatus status =
