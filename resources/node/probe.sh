@@ -49,6 +49,8 @@ judge_failure() {
     12[67]:* | 21[346]:*) echo unknown ;;
     # The host could not start a process, or has killed it.
     125:refused:* | 137:refused:* | *'Cannot fork'* | *"can't fork"* | *': fork: '*) echo unknown ;;
+    # A refusal is the service's answer, however long a busy host took to ask.
+    *'Connection refused'* | *'curl: (7)'* | *'curl: (22)'*) echo refused ;;
     *)
       [ "$q_took" -lt "$q_slow_ticks" ] || [ "$q_waited" = 0 ] || q_failure=starved
       echo "$q_failure"

@@ -138,6 +138,8 @@ TEST_F(LocalHosts, AProbeScriptSaysWhatItSaw)
                      R"(no \x1bprimary)"),
           std::tuple("sleep 60", true, "No response within 2 s"),
           std::tuple("fail_unknown no client", false, "no client"),
+          std::tuple(R"(timeout 1 sh -c "while true; do true; done"; die Connection refused)", true,
+                     "Connection refused"),
           std::tuple("exit 127", false, "It cannot run on a"),
           std::tuple("while true; do true; done", false, "a was too busy")}) {
         const auto platform = open(definitionWithProbe("run: '" + QByteArray(script) + '\''));
