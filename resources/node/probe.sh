@@ -37,7 +37,9 @@ watch_attempt() {
     fi
     sleep "$q_sample_interval"
   done
-  [ "$q_asleep" -ge "$q_samples_enough" ] || [ "$q_asleep" -gt "$q_held" ]
+  # A busy host yields few samples, and one of them may catch the client as it starts or ends.
+  [ "$q_asleep" -gt 0 ] || return
+  [ "$q_asleep" -ge "$q_samples_enough" ] || [ "$q_asleep" -ge "$q_held" ]
 }
 
 # Prints the result of an attempt that has failed.
