@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/system/check/Check.h"
 #include "core/system/Folders.h"
+#include "core/system/Library.h"
 #include "tests/unit/system/LocalHosts.h"
 
 namespace quorate::systems::check {
@@ -80,6 +81,22 @@ TEST_F(SystemCheck, ShippedDefinitionsHaveNoMistakesAndMatchTheirRecordings)
     }
     EXPECT_THAT(replayed, testing::Contains(u"etcd"_qs));
     EXPECT_EQ(replayed, recordings.entryList(QDir::Dirs | QDir::NoDotAndDotDot));
+}
+
+// tests/library/on-host.sh tries that function on services that crash.
+TEST(ShippedStarts, AreCheckedForACrash)
+{
+    for (const char* id : {"etcd", "galera", "keepalived", "kubeadm", "patroni", "service"}) {
+        const auto definition =
+            readDefinition(u":/quorate/systems/"_qs + QLatin1String(id)).value();
+        EXPECT_TRUE(definition->actions.contains(u"start-stopped"_qs)) << id;
+        for (const auto& [name, action] : definition->actions) {
+            if (name.startsWith(u"start-")) {
+                EXPECT_TRUE(unlinked(action.check.text).first.contains(u"service_stays_up"))
+                    << id << ' ' << name.toStdString();
+            }
+        }
+    }
 }
 
 TEST_F(SystemCheck, TheTemplateHasNoMistakes)
