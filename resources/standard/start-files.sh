@@ -122,13 +122,13 @@ need_program() {
   done
 }
 
-# PATH. ldd calls a truncated program static, but such a one still names its loader. Nix has a loader of its own.
+# PATH. ldd calls a truncated program static, but such a one still names its loader. Nix and musl have other loaders.
 need_intact_binary() {
   q_header_bytes=4096
   q_said=$(loader_complaint "$1") || exit
   [ -n "$q_said" ] && as_service test -r "$1" || return 0
   case $q_said:$(head -c "$q_header_bytes" "$1" | tr -cd '[:graph:]') in
-    *:*/nix/store/*) ;;
+    */nix/store/* | */ld-musl*) ;;
     static:*/ld-linux*) die "The program $1 is damaged." ;;
     static:*) ;;
     *) die "The program $1 cannot be loaded: $q_said." ;;

@@ -12,12 +12,16 @@ unit_whole_environment() (
   } | awk -F = 'NF && !seen[$1]++'
 )
 
+# It is not if the start itself writes a file of variables, or if only systemd can tell a file's name.
+unit_environment_is_known() { case $(unit_values EnvironmentFile) in */run/* | *%*) false ;; esac }
+
 # NAME. Sets $next_arguments, one a line, and $next_environment. Fails unless the unit starts this program directly.
 unit_read_start() {
   [ -n "${unit-}" ] && [ "${installed_by-}" != container ] || return
   unit_identify
   unit_text=$(unit_lines)
   [ -n "$unit_text" ] || die "The unit file of $unit is missing or damaged."
+  unit_environment_is_known || return
   q_variables=$(unit_whole_environment) || exit
   q_words=$(unit_command "$q_variables")
   cut_first_line "$q_words"
@@ -77,12 +81,17 @@ unit_check_files() (
   case $unit_text in *Exec*=*) ;; *) die "The unit file of $unit_id is missing or names no command." ;; esac
   ! is_repair || exit 0
   unit_check_conditions || exit
-  library_path=$(unit_whole_environment) || exit
-  library_path=$(printf '%s\n' "$library_path" | value_of LD_LIBRARY_PATH)
+  [ "$unit_changed" != yes ] || ! unit_environment_is_known || unit_environment >/dev/null || exit
   unit_read_user
   unit_programs | while read -r service_user path; do
     [ "$service_user" = root ] || service_user=''
     [ "$path" != "${program-}" ] || ! is_occasion install || continue
+    # Few programs need the environment, which is costly to read.
+    ! (need_program "$path") 2>/dev/null || continue
+    library_path=$(
+      if unit_environment_is_known; then unit_whole_environment; else process_environment "$(service_pid)"; fi |
+        value_of LD_LIBRARY_PATH
+    )
     need_program "$path"
   done
 )

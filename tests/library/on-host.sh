@@ -520,11 +520,20 @@ test_startable_programs() {
   succeeds service_startable
   chmod 755 announce
   rm daemon
-  head -c 20000 /bin/sleep | install /dev/stdin daemon
+  head -c 20000 /bin/sleep >daemon
+  chmod 755 daemon
   occasions=install program=$work/daemon
   succeeds service_startable
   occasions=restart
   refuses 'daemon.* is damaged' service_startable
+  # This one finds its library only through the unit's environment.
+  rm daemon
+  LC_ALL=C sed 's/libc\.so\.6/libq.so.6/' /bin/sleep >daemon
+  chmod 755 daemon
+  ln -s /usr/lib/*-linux-gnu/libc.so.6 libq.so.6
+  refuses 'libq.so.6 was not found' service_startable
+  printf '%s\n' '[Service]' "Environment=LD_LIBRARY_PATH=$work" >>/etc/systemd/system/guarded.service
+  succeeds service_startable
   : >prepare
   refuses 'starts only with .*prepare' service_startable
   systemctl stop guarded

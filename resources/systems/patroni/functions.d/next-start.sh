@@ -57,7 +57,9 @@ patroni_check_files() {
     case $option in
       /*.der | /*.pk8) need_readable "$option" ;;
       /*) need_key_pair "$(postgres_file "$role.sslcert" "$login.sslcert")" "$option" ;;
+      *) continue ;;
     esac
+    [ ! -e "$option" ] || postgres_need_private "$option"
   done
   file=$(patroni_file postgresql.pgpass)
   [ -n "$file" ] || file=$(getent passwd "${owner:-0}" | cut -d : -f 6)/pgpass
@@ -132,10 +134,7 @@ postgres_validate() (
     need_readable "$revoked"
     [ -z "$revoked" ] || ! have openssl || openssl crl -noout -in "$revoked" 2>/dev/null ||
       die "openssl cannot read the revocation list $revoked."
-    case $(stat -Lc %u:%a "$secret") in
-      "$owner":?00 | 0:?[04]0) ;;
-      *) die "PostgreSQL refuses the key $secret, because others have access to it." ;;
-    esac
+    postgres_need_private "$secret"
     certificates_valid "$certificate" || exit
   fi
   path=$(postgres_query "select replace(current_setting('dynamic_library_path'), '\$libdir', setting)
@@ -160,4 +159,12 @@ postgres_need_library() {
     return
   done
   return 1
+}
+
+# KEY-FILE. The server and libpq have the same rule.
+postgres_need_private() {
+  case $(stat -Lc %u:%a "$1") in
+    *:?00 | 0:?40) ;;
+    *) die "PostgreSQL refuses the key $1, because others have access to it." ;;
+  esac
 }
