@@ -104,6 +104,8 @@ def applied(host, fault):
     script = {"removed": 'rm "$1"',
               "garbled": 'cat >"$2.new"; chown --reference "$1" "$2.new"; chmod --reference "$1" "$2.new"; mv "$2.new" "$1"',
               "unreadable": f'cat >"$2.new"; chmod {permissions} "$2.new"; touch -r "$1" "$2.new"; mv "$2.new" "$1"'}[fault.mode]
+    if fault.kind == "module":
+        script += '; touch -c "$1"'  # Python would otherwise use its compiled copy.
     host.run('ln -P "$1" "$2"; ' + script, fault.path, ORIGINAL, data=garbled(content) if fault.mode == "garbled" else content)
     try:
         yield

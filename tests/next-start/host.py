@@ -22,7 +22,7 @@ class Host:
         pid = Path(lab, f"host-{number}/pid").read_text().strip()
         for _generation in range(2):
             pid = Path(f"/proc/{pid}/task/{pid}/children").read_text().split()[0]
-        self.root = f"/proc/{pid}/root"
+        self.root = os.path.join("/proc", pid, "root")
         if os.path.samefile(self.root, "/"):
             raise RuntimeError(f"host-{number} has not booted")
 

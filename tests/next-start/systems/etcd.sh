@@ -9,13 +9,13 @@ set_up_etcd() {
   grep _CA_ variables | write 2 /srv/kv/trust
   printf '%s\n' '[Service]' EnvironmentFile=-/srv/kv/trust | write 2 /etc/systemd/system/etcd.service.d/trust.conf
   on 2 'sed -i "s/ --config-file.*//" /etc/systemd/system/etcd.service; systemctl daemon-reload; systemctl restart etcd'
-  on_each '1 2' 'cp -r /srv/kv/tls /root/client'
+  on_each '1 2' 'cp -r /srv/kv/tls /opt/client'
   connect etcd
 }
 
 try_etcd_member() { # name host options…
   try_faults "$@" --units etcd --preflight "--procedure etcd-restart --nodes host-$2" --seconds 20 \
-    --back "cd /root/client; curl -fsm 2 --cacert ca.crt --cert operator.cer --key private-part https://10.78.0.1$2:2379/health"
+    --back "cd /opt/client; curl -fsm 2 --cacert ca.crt --cert operator.cer --key private-part https://10.78.0.1$2:2379/health"
 }
 
 try_etcd() {

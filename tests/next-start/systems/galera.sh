@@ -33,14 +33,14 @@ set_up_galera() {
   # The first server has to stay primary when a start of the second one crashes.
   on 1 'sed -i "s/gcache.size/pc.ignore_sb=true;&/" /etc/mysql/peers.cnf; galera_new_cluster
     mariadb -e "create table lab.secrets (id int primary key) encrypted=yes"'
-  on 2 'systemctl start mariadb; cp /usr/bin/mariadb /etc/mysql/tls/server-ca.crt /root'
+  on 2 'systemctl start mariadb; cp /usr/bin/mariadb /etc/mysql/tls/server-ca.crt /opt'
   ctl connect --system galera --ssh-config lab/ssh_config --environment test host-{1,2}
 }
 
 try_galera() {
   try_faults galera 2 --units mariadb --packages 'mariadb-server.*|galera-4' --data ^/var/lib/mysql/ \
     --preflight '--procedure galera-restart --nodes host-2' --ignore quorum-margin \
-    --back 'ask() { /root/mariadb --no-defaults -h 10.78.0.12 --ssl-ca /root/server-ca.crt --ssl-verify-server-cert -u writer -plab -NBe "$1"; }
+    --back 'ask() { /opt/mariadb --no-defaults -h 10.78.0.12 --ssl-ca /opt/server-ca.crt --ssl-verify-server-cert -u writer -plab -NBe "$1"; }
       ask "select * from lab.secrets; show status" | grep -cE "^wsrep_(cluster_size.2|local_state_comment.Synced)" | grep -qx 2' \
     --failed 'journalctl -q -o cat "_SYSTEMD_INVOCATION_ID=$(systemctl show --value -p InvocationID mariadb)" |
       grep -q "No nodes coming from primary view" && exit

@@ -41,14 +41,14 @@ set_up_patroni() {
   await "the primary" on "$primary" 'curl -fks https://127.0.0.1:8008/primary'
   on_each "$hosts" 'systemctl start patroni'
   for host in $hosts; do await "Patroni on host-$host" on "$host" 'curl -fks https://127.0.0.1:8008/health'; done
-  on "$replica" 'tar -cPf /root/settings.tar /var/lib/postgresql/pg/*.conf; cp -r /etc/etcd/tls /root/client'
+  on "$replica" 'tar -cPf /opt/settings.tar /var/lib/postgresql/pg/*.conf; cp -r /etc/etcd/tls /opt/client'
   connect patroni
 }
 
 try_patroni() {
   try_faults patroni "$replica" --units patroni --packages 'patroni|postgresql-[0-9]+' --seconds 25 \
     --data '^/var/lib/postgresql/pg/(?!.*\.conf$)' --preflight "--procedure patroni-restart --nodes host-$replica" \
-    --repair 'tar -xPf /root/settings.tar' \
+    --repair 'tar -xPf /opt/settings.tar' \
     --back "curl -fksm 2 https://127.0.0.1:8008/replica; pgrep -f '^postgres: .*walreceiver'
       curl -fksm 2 https://10.78.0.1$primary:8008/patroni |
         jq -e '.replication[] | select(.application_name == \"host-$replica\" and .state == \"streaming\")'" \
@@ -60,7 +60,7 @@ try_patroni() {
 # Only a reboot restarts the etcd member.
 try_patroni_etcd() {
   try_faults patroni-etcd "$replica" --units etcd --data ^/var/lib/etcd/ --seconds 15 --preflight '' \
-    --back "cd /root/client; curl -fsm 2 --cacert store-ca.crt --cert store.crt --key store.key https://10.78.0.1$replica:2379/health"
+    --back "cd /opt/client; curl -fsm 2 --cacert store-ca.crt --cert store.crt --key store.key https://10.78.0.1$replica:2379/health"
 }
 
 case_patroni() {

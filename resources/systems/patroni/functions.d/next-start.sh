@@ -7,7 +7,7 @@ patroni_check_tools() {
   need_tools curl "$(program_beside "$program" patronictl || echo patronictl)" \
     "$bin/pg_ctl" "$bin/pg_controldata" "$bin/pg_isready"
   for tool in pg_ctl pg_controldata pg_isready; do
-    postgres_run "$tool" --version >/dev/null || die "PostgreSQL's user cannot run $bin/$tool."
+    run_as "$owner" test -x "$bin/$tool" || die "PostgreSQL's user cannot run $bin/$tool."
   done
 }
 
@@ -94,8 +94,8 @@ patroni_validate() (
   user=$(service_property User)
   cd "/proc/$pid/cwd" || exit
   if [ -n "$user" ]; then set -- run_as "$user"; else set -- run_trusted; fi
-  observe "$@" "$program" --version >/dev/null || exit # the validator says nothing about a valid configuration
   patroni_check_modules "$@" || exit
+  observe "$@" "$program" --version >/dev/null || exit # the validator says nothing about a valid configuration
   said=$("$@" "$program" --validate-config "$config_file" 2>&1) && exit
   [ -n "$said" ] || fail_unknown "$program failed without a message."
   case $said in
@@ -124,7 +124,10 @@ patroni_validate() (
 postgres_validate() (
   service_user=$owner
   case $(stat -Lc %a "$data") in *7[05]0) ;; *) die "PostgreSQL refuses $data unless its mode is 0700 or 0750." ;; esac
-  libraries=$(postgres_setting shared_preload_libraries) || exit
+  libraries=$(postgres_setting shared_preload_libraries) || {
+    need_program "$bin/postgres" # A program that crashes does not name the cause.
+    exit 1
+  }
   if [ "$(observe postgres_setting ssl)" = on ]; then
     cd "$data" || exit
     certificate=$(postgres_setting ssl_cert_file) secret=$(postgres_setting ssl_key_file)
