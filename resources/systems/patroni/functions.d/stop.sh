@@ -131,7 +131,8 @@ postgres_watch_stop() (
     has_told=yes
     [ -n "$was_primary" ] && [ "$seconds" -ge "$outage_seconds" ] || continue
     if kill -0 "$stopper" 2>/dev/null; then
-      end_process_tree "$stopper"
+      # shellcheck disable=SC2046 # numbers
+      kill $(process_tree "$stopper") 2>/dev/null || true
     elif [ "$seconds" -lt "$demoted_seconds" ]; then
       continue
     fi
