@@ -61,6 +61,18 @@ bool namesNoCluster(const Arguments& arguments)
     return !reference.isEmpty() && !reference.contains(u'.') && !reference.contains(u':');
 }
 
+/// Work on chosen nodes says nothing about the others, so it has an ID below the whole cluster's.
+QString workId(const ClusterId& cluster, const QString& command, const Arguments& arguments)
+{
+    QStringList nodes = arguments.values("--nodes").join(u',').split(u',', Qt::SkipEmptyParts);
+    nodes.sort();
+    QString id = service::undoneWorkId(cluster.value, command);
+    if (!nodes.isEmpty()) {
+        id += u'/' + nodes.join(u',');
+    }
+    return id;
+}
+
 Text undoneTitle(const QString& command)
 {
     return Text::tr("Work left undone by quoratectl %1").arg(command);
@@ -92,7 +104,7 @@ std::optional<service::Need> undoneWorkOf(Session& session, const std::optional<
         return std::nullopt;
     }
     service::Need need = undoneWork(arguments, error);
-    need.id = service::undoneWorkId(cluster.value, arguments.command());
+    need.id = workId(cluster, arguments.command(), arguments);
     if (const service::ClusterService* known = session.services().clusters().service(cluster)) {
         need.cluster = cluster;
         const service::StatusPtr status = known->status();
@@ -100,7 +112,7 @@ std::optional<service::Need> undoneWorkOf(Session& session, const std::optional<
         // A refusal may only say that nodes are unknown, and not why.
         if (const auto& cause = status->connectionError;
             cause && !need.text.english().contains(cause->message.english())) {
-            need.text = Text::sentences({need.text, cause->message});
+            need.text = Text::sentences({cause->message, need.text});
         }
     }
     return need;
@@ -114,7 +126,7 @@ std::optional<service::Need> undoneByRun(const Arguments& arguments, const run::
     if (!run.hasBlockedFix || !isReported) {
         return std::nullopt;
     }
-    return service::Need{.id = service::undoneWorkId(run.cluster.id.value, patch),
+    return service::Need{.id = workId(run.cluster.id, patch, arguments),
                          .cluster = run.cluster.id,
                          .clusterName = run.cluster.name,
                          .title = undoneTitle(patch),
@@ -125,8 +137,8 @@ QStringList doneWorkOf(Session& session)
 {
     const QString command = session.arguments().command();
     // An earlier run may have failed before it knew its cluster.
-    return {service::undoneWorkId(clusterOfWork(session).value, command),
-            service::undoneWorkId({}, command)};
+    return {workId(clusterOfWork(session), command, session.arguments()),
+            workId({}, command, session.arguments())};
 }
 
 } // namespace quorate::ctl

@@ -142,6 +142,7 @@ unending_session() {
   on "$primary" "printf '%s\n' 'trap \"\" TERM INT' 'until [ -e /tmp/ends ]; do sleep 1; done' >/tmp/export.sh"
   as_postgres "$primary" export "psql -c \"copy (select) to program 'exec sh /tmp/export.sh'\""
   exits 1 ctl "${switchover[@]}"
+  expect_output '^Users are not served'
   expect_stop operation-failed 'Cause: .*waits for: postgres postgres .local. COPY .process [0-9]+.\.'
   on "$primary" 'touch /tmp/ends'
   await_healthy

@@ -201,7 +201,7 @@ case_bad_configuration() {
   exits 1 ctl upgrade --plan plan.yaml --yes --override configuration --override certificates
   expect_stop operation-failed removed.pem
   exits 1 ctl run cancel
-  expect_output 'keepalived is stopped'
+  expect_output 'Make sure that keepalived runs again'
   expect_equal "keepalived" "$(on 1 'systemctl show -p ActiveState --value keepalived')" inactive
   lab off 1
   lab on 1 & # the boot waits for keepalived

@@ -73,7 +73,7 @@ case_cancel() {
   plan keepalived-upgrade --package "$folder"/failing/*.deb
   exits 1 ctl upgrade --plan plan.yaml --yes
   expect_stop operation-failed 'preinst script gave up|pre-installation script'
-  expect_output 'keepalived is stopped'
+  expect_output 'Make sure that keepalived runs again'
   on "$standby" '! systemctl is-active keepalived' || fail "keepalived was not stopped for the installation"
   cancel_failed_run
   on "$standby" 'systemctl is-active keepalived' || fail "keepalived was not started again"

@@ -220,7 +220,7 @@ case_haproxy() {
   lab load
   fail_upgrade
   ctl run show >/dev/null
-  expect_output 'Pending cleanup.*keepalived is stopped'
+  expect_output 'Pending cleanup.*Make sure that keepalived runs again'
   ctl run rollback --yes
   expect_rolled_back "$second $first"
   on_each "$hosts" 'systemctl is-active keepalived'

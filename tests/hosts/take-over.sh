@@ -169,7 +169,7 @@ case_pair_with_one_host_off() {
   release install
   exits 1 ctl_wait
   colleague expect_stop job-lost 'restarted before the job recorded a result'
-  expect_output 'Pending cleanup: keepalived is stopped'
+  expect_output 'Pending cleanup: Make sure that keepalived runs again'
   expect_equal "installations" "$(events install)" "$first_host"
   expect_epoch "$hosts" '2 2'
   exits 1 ctl run resume

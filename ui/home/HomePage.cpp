@@ -151,10 +151,13 @@ void HomePage::showNeeds(const std::vector<service::Need>& needs)
             sentences({localTimes(need.text.translated(), now),
                        need.since ? since.arg(sensibleTimeText(*need.since, now)) : QString()});
         if (&need == &needs.front()) {
-            m_first->setContent(
-                {glyph, tone, title, {}, {}, text},
-                {{QLatin1String("need-") + need.id, need.action.translated(),
-                  [this, need] { Q_EMIT needChosen(need); }, BarAction::Rank::Primary, title}});
+            std::vector<BarAction> actions;
+            if (!need.action.isEmpty()) {
+                actions.push_back({QLatin1String("need-") + need.id, need.action.translated(),
+                                   [this, need] { Q_EMIT needChosen(need); },
+                                   BarAction::Rank::Primary, title});
+            }
+            m_first->setContent({glyph, tone, title, {}, {}, text}, actions);
         } else {
             others.push_back(
                 {need.id, glyph, tone, sentences({title, text}), need.action.translated()});

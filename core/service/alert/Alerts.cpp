@@ -411,7 +411,10 @@ std::vector<Need> Alerts::ownNeeds() const
             continue;
         }
         std::erase_if(needs, [&alert](const Need& need) { return need.id == alert.need.id; });
-        needs.push_back(alert.need);
+        Need& need = needs.emplace_back(alert.need);
+        if (!need.cluster.isEmpty()) {
+            need.action = Text::tr("Open cluster");
+        }
     }
     return needs;
 }

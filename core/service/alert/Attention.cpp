@@ -14,6 +14,7 @@
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/cluster/Systems.h"
 #include "core/service/team/OtherRuns.h"
+#include "core/ssh/Prompts.h"
 
 #include <algorithm>
 #include <iterator>
@@ -98,9 +99,10 @@ Text sshObstacle(const ClusterStatus& status)
         || code.startsWith(QLatin1String("certificate-"))) {
         return {}; // about the HTTPS port, as on any other platform
     }
-    return status.connection == ConnectionState::NeedsPassword ? Text::tr("SSH sign-in failed")
-           : status.connection == ConnectionState::NeedsTrust  ? Text::tr("Host key not trusted")
-                                                               : Text();
+    return status.connection == ConnectionState::NeedsPassword
+               ? Text::tr("SSH sign-in or sudo failed")
+           : status.connection == ConnectionState::NeedsTrust ? Text::tr("Host key not trusted")
+                                                              : Text();
 }
 
 /// While the cluster's state is unknown: whether no node has shown that this issue is over.
@@ -253,6 +255,12 @@ public:
             need.target = m_status.connection == ConnectionState::NeedsPassword
                               ? QStringLiteral("sign-in")
                               : QStringLiteral("trust");
+            if (m_status.connection == ConnectionState::NeedsPassword) {
+                need.text = Text::sentences(
+                    {why, Text::tr("To avoid a lockout, Quorate tries again only every %1. After a "
+                                   "repair, reconnect or restart the monitor")
+                              .arg(toDurationText(ssh::kPauseAfterDenial))});
+            }
         } else if (m_status.connection == ConnectionState::NeedsPassword) {
             Need& need = add(Need::Kind::Access, QStringLiteral("password"),
                              Text::tr("Sign-in required"), why);

@@ -290,8 +290,11 @@ void Dispatcher::resolve(const QString& id)
 {
     update([&id](Outbox& outbox, TimePoint now) {
         for (OutboxAlert& alert : outbox.alerts) {
+            const bool isMeant =
+                alert.need.id == id
+                || (isUndoneWork(alert.need) && alert.need.id.startsWith(id + u'/'));
             // Only a watcher can know the channels of an earlier release's alert.
-            if (alert.isOpen() && alert.need.id == id && alert.legacy == OutboxAlert::Legacy::No) {
+            if (alert.isOpen() && isMeant && alert.legacy == OutboxAlert::Legacy::No) {
                 alert.resolvedAt = now;
             }
         }

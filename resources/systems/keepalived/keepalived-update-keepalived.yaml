@@ -15,7 +15,7 @@ stabilisation: $stabilisation
 parameters:
   - {id: version, type: text, title: Version to install, default: latest, format: '.+'}
   - {id: stabilisation, type: duration, title: How long a node must stay healthy before the next one starts (at least 10 s), default: 30 s}
-obligations: [{id: keepalived-stopped, title: "keepalived is stopped, so the node cannot take the virtual address"}]
+obligations: [{id: keepalived-stopped, title: "Make sure that keepalived runs again, so that the node can take the virtual address"}]
 steps:
   - on-nodes:
       steps:

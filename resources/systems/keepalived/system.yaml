@@ -310,7 +310,7 @@ procedures:
         The virtual addresses move to another node, which interrupts service for about a second and breaks open connections.
         While one node of a pair is offline, there is no standby.
     parameters: [{id: stabilisation, default: 30 s}]
-    obligations: [{id: keepalived-stopped, title: "keepalived is stopped, so the node cannot take the virtual address"}]
+    obligations: [{id: keepalived-stopped, title: "Make sure that keepalived runs again, so that the node can take the virtual address"}]
     use: {drain: stop-keepalived, rejoin: start-keepalived}
   upgrade:
     title: Upgrade the proxy on the keepalived hosts

@@ -61,6 +61,16 @@ TEST_F(CtlUndoneWork, ARefusalIsAnAlertThatTheNextGoodRunOfThatCommandResolves)
     EXPECT_EQ(call("patch --yes", 0).size(), 0);
 }
 
+TEST_F(CtlUndoneWork, AGoodRunOnSomeNodesResolvesNoRefusalForOthers)
+{
+    hosts.write("b/facts", "installed=ssl 1\nblocked=ssl 1 2 security\n");
+    EXPECT_EQ(call("patch --yes", 1).size(), 1);
+    EXPECT_EQ(call("patch --yes --nodes b", 1).size(), 1);
+    EXPECT_EQ(call("patch --yes --nodes a", 0).size(), 0);
+    hosts.write("b/facts", "installed=ssl 2");
+    EXPECT_EQ(call("patch --yes", 0).size(), 2);
+}
+
 TEST_F(CtlUndoneWork, ABlockedSecurityFixIsReportedByTheCommandThatFinishesItsPatch)
 {
     hosts.write("b/facts", "installed=tool 1\nready=tool 1 2\nblocked=ssl 1 2 security\n");

@@ -137,7 +137,7 @@ Commands preflightCommands()
            Text::tr("check for this procedure (default: a restart, OS patching and a reboot)")},
           kPackageOption,
           {"--param", "NAME=VALUE", Text::tr("set a procedure parameter (may be repeated)")},
-          {"--nodes", "A,B", Text::tr("only these nodes (for procedures that install nothing)")},
+          {"--nodes", "A,B", Text::tr("only these nodes (not for an upgrade)")},
           kSha256Option,
           kKeyringOption,
           kPackageVersionOption},

@@ -320,7 +320,7 @@ Commands taskCommands()
            Text::tr("an input of the task or its procedure (may be repeated)")},
           {"--verify", "", Text::tr("check the result after you have followed the steps")},
           {"--since", "TIME", Text::tr("with --verify: when you began")},
-          {"--nodes", "A,B", Text::tr("only these nodes (for procedures that install nothing)")},
+          {"--nodes", "A,B", Text::tr("only these nodes (not for an upgrade)")},
           kAcceptOption,
           kDryRunOption,
           kYesOption,

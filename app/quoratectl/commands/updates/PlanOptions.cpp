@@ -134,7 +134,7 @@ std::vector<OptionSpec> planOptions()
              Text::tr("end of the maintenance window; no node is started that would finish later")},
             {"--pause-at-no-return", "",
              Text::tr("pause before the first step that cannot be rolled back")},
-            {"--nodes", "A,B", Text::tr("only these nodes (for procedures that install nothing)")}};
+            {"--nodes", "A,B", Text::tr("only these nodes (not for an upgrade)")}};
 }
 
 std::vector<OptionSpec> upgradeOptions()
