@@ -9898,10 +9898,6 @@
         <translation>Systemdefinition nicht akzeptiert</translation>
     </message>
     <message>
-        <source>SSH sign-in failed</source>
-        <translation>SSH-Anmeldung fehlgeschlagen</translation>
-    </message>
-    <message>
         <source>Host key not trusted</source>
         <translation>Hostschlüssel nicht vertrauenswürdig</translation>
     </message>
@@ -13796,10 +13792,6 @@
         <translation>Ende des Wartungsfensters; kein Knoten wird begonnen, der erst danach fertig würde</translation>
     </message>
     <message>
-        <source>only these nodes (for procedures that install nothing)</source>
-        <translation>nur diese Knoten (bei Verfahren, die nichts installieren)</translation>
-    </message>
-    <message>
         <source>Simulate a plan on a model cluster with random faults</source>
         <translation>Einen Plan an einem Modellcluster mit zufälligen Fehlern simulieren</translation>
     </message>
@@ -15628,10 +15620,6 @@ Globale Optionen
     <message>
         <source>Path of keepalived&apos;s configuration on the nodes</source>
         <translation>Pfad der Konfiguration von keepalived auf den Knoten</translation>
-    </message>
-    <message>
-        <source>keepalived is stopped, so the node cannot take the virtual address</source>
-        <translation>keepalived ist gestoppt, daher kann der Knoten die virtuelle Adresse nicht übernehmen</translation>
     </message>
     <message>
         <source>Stop keepalived</source>
@@ -28245,6 +28233,54 @@ Weitere Hilfe
     <message>
         <source>Check its members and the network, and do not restart Patroni meanwhile. The primary keeps its role only with failsafe_mode, and only while it reaches every other member.</source>
         <translation>Prüfen Sie seine Mitglieder und das Netzwerk, und starten Sie Patroni währenddessen nicht neu. Der Primärserver behält seine Rolle nur mit failsafe_mode und nur, solange er jedes andere Mitglied erreicht.</translation>
+    </message>
+    <message>
+        <source>SSH sign-in or sudo failed</source>
+        <translation>SSH-Anmeldung oder sudo fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>To avoid a lockout, Quorate tries again only every %1. After a repair, reconnect or restart the monitor</source>
+        <translation>Um eine Kontosperre zu vermeiden, versucht Quorate es nur alle %1 erneut. Verbinden Sie sich nach einer Reparatur neu, oder starten Sie den Monitor neu</translation>
+    </message>
+    <message>
+        <source>only these nodes (not for an upgrade)</source>
+        <translation>nur diese Knoten (nicht bei einem Upgrade)</translation>
+    </message>
+    <message>
+        <source>Make sure that keepalived runs again, so that the node can take the virtual address</source>
+        <translation>Sicherstellen, dass keepalived wieder läuft, damit der Knoten die virtuelle Adresse übernehmen kann</translation>
+    </message>
+    <message>
+        <source>The new primary would have the logical replication slots</source>
+        <translation>Der neue Primärknoten hätte die logischen Replikations-Slots</translation>
+    </message>
+    <message>
+        <source>Declare them under &quot;slots&quot; with patronictl edit-config, or make them failover slots. Otherwise, their consumers need a new copy of the data.</source>
+        <translation>Tragen Sie sie mit patronictl edit-config unter „slots“ ein, oder machen Sie sie zu Failover-Slots. Andernfalls brauchen ihre Abnehmer eine neue Kopie der Daten.</translation>
+    </message>
+    <message>
+        <source>No backup is running</source>
+        <translation>Es läuft keine Sicherung</translation>
+    </message>
+    <message>
+        <source>Wait until the backup has ended, or cancel it.</source>
+        <translation>Warten Sie, bis die Sicherung beendet ist, oder brechen Sie sie ab.</translation>
+    </message>
+    <message>
+        <source>The WAL archiver keeps up</source>
+        <translation>Die WAL-Archivierung hält Schritt</translation>
+    </message>
+    <message>
+        <source>Repair archive_command, or wait until the archive has caught up. PostgreSQL&apos;s log has its errors.</source>
+        <translation>Reparieren Sie archive_command, oder warten Sie, bis das Archiv aufgeholt hat. Die Fehler stehen im Protokoll von PostgreSQL.</translation>
+    </message>
+    <message>
+        <source>Only members replicate from this node</source>
+        <translation>Nur Mitglieder replizieren von diesem Knoten</translation>
+    </message>
+    <message>
+        <source>Make sure that they reconnect by themselves.</source>
+        <translation>Stellen Sie sicher, dass sie sich selbst wieder verbinden.</translation>
     </message>
 </context>
 <context>

@@ -336,8 +336,8 @@ TEST_F(CtlRestart, aWarningOfAHostCheckIsInThePlanAndMustBeAccepted)
     hosts.write("b/unsaved", "The cache would be lost.");
     EXPECT_EQ(call(kRestart, 1).error(), u"warnings-not-accepted") << "the plan is older";
     call("plan --procedure demo-restart --param stabilisation=1s -o ~/plan.yaml");
-    EXPECT_TRUE(hosts.read("plan.yaml").contains("The queue would be lost"));
-    EXPECT_TRUE(hosts.read("plan.yaml").contains("The cache would be lost"));
+    EXPECT_TRUE(hosts.read("local/plan.yaml").contains("The queue would be lost"));
+    EXPECT_TRUE(hosts.read("local/plan.yaml").contains("The cache would be lost"));
     EXPECT_EQ(call(kRestart, 1).error(), u"warnings-not-accepted");
     EXPECT_EQ((hosts.read("a/events") + hosts.read("b/events")).count("restart"), 0);
     call("upgrade --plan ~/plan.yaml --yes --accept unsaved");
