@@ -28252,7 +28252,7 @@ Weitere Hilfe
     </message>
     <message>
         <source>The new primary would have the logical replication slots</source>
-        <translation>Der neue Primärknoten hätte die logischen Replikations-Slots</translation>
+        <translation>Der neue Primärserver hätte die logischen Replikations-Slots</translation>
     </message>
     <message>
         <source>Declare them under &quot;slots&quot; with patronictl edit-config, or make them failover slots. Otherwise, their consumers need a new copy of the data.</source>
