@@ -132,7 +132,7 @@ class State:
     def judge_failsafe(self):
         self.expect(self.writers == [self.leader], "the primary did not keep its role")
         self.expect(wait_for(lambda: self.monitor.degraded_at > self.began, ALERT_SECONDS), "no alert says that the cluster is degraded")
-        self.expect(re.search(r"^quorate_serving\S* 1$", (HOME / "quorate.prom").read_text(), re.M), "the metric says that users are not served")
+        self.expect(re.search(r"^quorate_serving\S* 1$", (HOME / "quorate.prom").read_text(), re.MULTILINE), "the metric says that users are not served")
 
     def alerts(self):
         return [at for at, _ in self.monitor.outages if at > self.began]
