@@ -25,7 +25,8 @@ try_kubeadm() {
     pkill -KILL containerd-shim || true
     rm -f /var/log/pods/*/*/*.log
     systemctl reset-failed "$@" || true
-    systemctl start --no-block "$@"'
+    timeout 20 systemctl start containerd || true
+    systemctl start --no-block kubelet'
   # The pod of web runs only if the kubelet has reached the API server, and the network plugin works.
   local back='ls /var/log/pods/default_web-*/*/*.log
     ask() { curl -fksm 2 --cacert /dev/null "https://127.0.0.1:$1"; }
@@ -34,8 +35,8 @@ try_kubeadm() {
     ask "10257/healthz?verbose" | grep signing'
   local has_crashed='ls /var/log/pods/*/*/*.log | sed "s|[^/]*$||" | uniq -d | grep .'
   try_faults kubeadm 1 --units 'kubelet containerd' --cgroups 'kubelet|containerd|[0-9a-f]{64}' --preflight '' --ignore quorum-margin \
-    --restart "$restart" --back "$back" --failed "$has_crashed" --seconds 30 --packages 'kube.*|container.*|runc' \
-    --data '^/var/lib/(etcd|containerd|cni|kubelet/(pods|device-plugins))/|_state$|_checkpoint$'
+    --restart "$restart" --back "$back" --failed "$has_crashed" --seconds 20 --packages 'kube.*|container.*|runc' \
+    --data '^/$|^/var/lib/(etcd|containerd|cni|kubelet/(pods|device-plugins))/|_state$|_checkpoint$'
 }
 
 case_kubeadm() {

@@ -60,7 +60,7 @@ containerd_check_network() (
     [ "$(containerd_values cni.use_internal_loopback)" = true ] || names="$names loopback"
     for name in $names; do
       path=$(PATH=$places && command -v -- "$name") ||
-        die "Pods need the network plugin $name, but it is not in $places."
+        die "Pods need the network plugin $name, but $places has no such program."
       need_program "$path"
     done
     exit 0

@@ -160,7 +160,12 @@ static_pods_can_start() (
 
 # These two read their kubeconfigs only at their start. One that has expired is left to the renewal.
 check_component_logins() (
-  api_get "$api_url/readyz" -f >/dev/null 2>&1 || exit 0
+  code=0 said=$(api_get "$api_url/readyz" -f 2>&1) || code=$?
+  case $code:$said in
+    0:ok) ;;
+    7:* | 2[28]:* | 35:* | 5[256]:* | 60:*) exit 0 ;; # The poll reports a server that is down or has expired.
+    *) fail_unknown "The API server cannot be asked. $said" ;;
+  esac
   for file in /etc/kubernetes/controller-manager.conf /etc/kubernetes/scheduler.conf; do
     ! has_expired "$file" || continue
     said=$(NO_PROXY='*' no_proxy='*' kubectl --kubeconfig "$file" --request-timeout 20s get --raw /api 2>&1) ||
