@@ -28255,8 +28255,8 @@ Weitere Hilfe
         <translation>Der neue Primärserver hätte die logischen Replikations-Slots</translation>
     </message>
     <message>
-        <source>Declare them under &quot;slots&quot; with patronictl edit-config, or make them failover slots. Otherwise, their consumers need a new copy of the data.</source>
-        <translation>Tragen Sie sie mit patronictl edit-config unter „slots“ ein, oder machen Sie sie zu Failover-Slots. Andernfalls brauchen ihre Abnehmer eine neue Kopie der Daten.</translation>
+        <source>Declare them under &quot;slots&quot; with patronictl edit-config, or use PostgreSQL 17&apos;s failover slots. Otherwise, their consumers need a new copy of the data.</source>
+        <translation>Tragen Sie sie mit patronictl edit-config unter „slots“ ein, oder verwenden Sie die Failover-Slots von PostgreSQL 17. Andernfalls brauchen ihre Abnehmer eine neue Kopie der Daten.</translation>
     </message>
     <message>
         <source>No backup is running</source>
@@ -28273,6 +28273,14 @@ Weitere Hilfe
     <message>
         <source>Repair archive_command, or wait until the archive has caught up. PostgreSQL&apos;s log has its errors.</source>
         <translation>Reparieren Sie archive_command, oder warten Sie, bis das Archiv aufgeholt hat. Die Fehler stehen im Protokoll von PostgreSQL.</translation>
+    </message>
+    <message>
+        <source>No process of PostgreSQL is suspended</source>
+        <translation>Kein Prozess von PostgreSQL ist angehalten</translation>
+    </message>
+    <message>
+        <source>Let the process continue.</source>
+        <translation>Lassen Sie den Prozess weiterlaufen.</translation>
     </message>
     <message>
         <source>Only members replicate from this node</source>

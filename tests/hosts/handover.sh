@@ -130,8 +130,11 @@ blocked_beforehand() {
   on "$first" 'systemctl stop backup'
   on "$primary" 'mv /tmp/hangs /tmp/fails'
   sql "$primary" 'drop table archived; select pg_switch_wal()'
+  on "$primary" 'pkill -STOP -f "autovacuum [l]auncher"'
   refused checks-failed "${switchover[@]}"
   expect_output 'last attempt failed'
+  expect_output 'autovacuum launcher, suspended until "kill -CONT'
+  on "$primary" 'pkill -CONT -f "autovacuum [l]auncher"'
   on "$primary" 'rm /tmp/fails'
   sql "$primary" "select pg_terminate_backend(pid), pg_reload_conf() from pg_stat_activity where wait_event = 'PgSleep'"
   expect_equal "switchovers" "$(events switchover)" ''
@@ -206,6 +209,17 @@ failover_slot() {
   sql "$primary" "select pg_drop_replication_slot(slot_name) from pg_replication_slots where slot_type = 'logical'"
 }
 
+# Patroni has read none of these edits. The one on the primary is valid.
+would_not_come_back() {
+  on "$primary" "sed -i 's|pg_hba: .|&hostssl all all 10.0.0.5/32 md5, |' $config"
+  on "$first" "sed -i 's|pg_hba: .|&host all all 10.0.0.5 md5, |' $config"
+  on "$second" "mv $data/pg_notify /var/tmp"
+  preflight_finds 'rejects postgresql.pg_hba .* invalid IP mask' 'without the folder .*pg_notify'
+  expect_no_match "a valid rule was not accepted" "postgresql-configuration; .*host-$primary" "$output"
+  on_each "$primary $first" "sed -i 's|host[^,]*10.0.0.5[^,]*, ||' $config"
+  on "$second" "mv /var/tmp/pg_notify $data"
+}
+
 probe_says() { # exit status, pattern
   local status=0
   {
@@ -253,6 +267,7 @@ probe_without_patroni() {
 
 case_patroni_successor_and_probe() {
   start_logical
+  part would_not_come_back
   [[ $profile == debian-12 ]] || part failover_slot
   part synchronous_successor true sync_standby
   [[ $profile == debian-12 ]] || part synchronous_successor '"quorum"' quorum_standby # it came with Patroni 4

@@ -301,7 +301,7 @@ preflight:
   logical-slots:
     title: The new primary would have the logical replication slots
     run: patroni_check_logical_slots
-    cure: Declare them under "slots" with patronictl edit-config, or make them failover slots. Otherwise, their consumers need a new copy of the data.
+    cure: Declare them under "slots" with patronictl edit-config, or use PostgreSQL 17's failover slots. Otherwise, their consumers need a new copy of the data.
     before: [hand-over]
     severity: warning
   running-backup:
@@ -313,6 +313,11 @@ preflight:
     title: The WAL archiver keeps up
     run: patroni_needs_database; postgres_check_archiver
     cure: Repair archive_command, or wait until the archive has caught up. PostgreSQL's log has its errors.
+    before: [restart, hand-over]
+  suspended:
+    title: No process of PostgreSQL is suspended
+    run: patroni_needs_database; postgres_check_suspended
+    cure: Let the process continue.
     before: [restart, hand-over]
   replication-clients:
     title: Only members replicate from this node

@@ -124,6 +124,9 @@ patroni_validate() (
 postgres_validate() (
   service_user=$owner
   case $(stat -Lc %a "$data") in *7[05]0) ;; *) die "PostgreSQL refuses $data unless its mode is 0700 or 0750." ;; esac
+  for name in pg_notify pg_replslot pg_tblspc pg_twophase pg_wal; do
+    [ -d "$data/$name" ] || die "PostgreSQL does not start without the folder $data/$name."
+  done
   libraries=$(postgres_setting shared_preload_libraries) || {
     need_program "$bin/postgres" # A program that crashes does not name the cause.
     exit 1
@@ -152,6 +155,35 @@ postgres_validate() (
   errors=$(postgres_query "select 'Line ' || line_number || ' of pg_hba.conf: ' || error from pg_hba_file_rules
     where error is not null and type is null") || exit
   [ -z "$errors" ] || die "$errors"
+  postgres_try_access_rules
+)
+
+# Patroni writes pg_hba.conf from its own file at the next start. Only a starting server reads such rules, so new ones
+# are given to one without data or a port, which then ends for want of a write-ahead log.
+postgres_try_access_rules() (
+  trial_seconds=20
+  ! patroni_lookup postgresql.parameters.hba_file || exit 0
+  rules=$(printf '%s\n' "$configuration" | sed -n 's/^postgresql\.pg_hba\.[0-9]*=//p' |
+    grep -vE '^include|(^|[ ,])@' | grep -vxFe "$(cat "$folder/pg_hba.conf" 2>/dev/null)") || exit 0
+  trial=$(mktemp -d /dev/shm/quorate-hba.XXXXXX) || fail_unknown "No temporary folder can be created."
+  trap 'rm -rf "$trial"' EXIT
+  mkdir "$trial/global" "$trial/pg_notify" "$trial/pg_tblspc"
+  for file in PG_VERSION global/pg_control; do run_as "$owner" cat "$data/$file" >"$trial/$file"; done
+  printf '%s\n' "$rules" 'local all all reject' >"$trial/pg_hba.conf"
+  printf '%s\n' "listen_addresses=''" "unix_socket_directories='$trial'" shared_buffers=1MB huge_pages=off \
+    lc_messages=C >"$trial/postgresql.conf"
+  chown -R "$owner" "$trial"
+  cd / || exit
+  said=$(run_as "$owner" timeout "$trial_seconds" "$bin/postgres" -D "$trial" 2>&1) || true
+  case $said in
+    *'FATAL:  could not load'*pg_hba.conf*)
+      die "PostgreSQL rejects postgresql.pg_hba in $config_file:" \
+        "$(printf '%s\n' "$said" | grep -B 2 CONTEXT: | grep -v 'SSL is disabled' | sed -n 's/.*LOG:  //p' |
+          tail -n 1)."
+      ;;
+    *'required WAL directory'*) ;;
+    *) not_verified "The new rules under postgresql.pg_hba in $config_file could not be tried." ;;
+  esac
 )
 
 # NAME. Fails if it is not on $path, and ends the script if it cannot be loaded.

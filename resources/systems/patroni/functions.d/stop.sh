@@ -76,8 +76,16 @@ postgres_is_stopping() {
 postgres_processes() (
   for child in $(process_children "$postmaster"); do
     title=$(tr '\0' ' ' 2>/dev/null <"/proc/$child/cmdline" | sed -E 's/^postgres: ([^ ]*: )?//; s/ +$//')
+    ! grep -qs '^State:.T' "/proc/$child/status" || title="$title, suspended until \"kill -CONT $child\""
     [ -z "$title" ] || printf '%s\n' "$child $title"
   done
+)
+
+postgres_check_suspended() (
+  postgres_is_up || not_applicable
+  postmaster=$(observe head -n 1 "$data/postmaster.pid") || exit
+  suspended=$(observe postgres_processes | grep ', suspended until ') || exit 0
+  die "The stop would wait for: $(postgres_client_list "$suspended")."
 )
 
 # LINES of postgres_logical_consumers. Their slots keep the confirmed position, so they miss nothing by this.

@@ -122,7 +122,8 @@ patroni_check_logical_slots() (
     printf '%s\n' "$slots" | grep -vxFe "$(postgres_carried_slots "$address" "$permanent")" || true
   done | sort -u | paste -sd , | sed 's/,/, /g')
   [ -z "$lost" ] ||
-    die "The new primary would lack these logical replication slots, so their consumers would miss changes: $lost."
+    die "The new primary would lack these logical replication slots, so their consumers would miss changes: $lost." \
+      "Drop any that remain on this node afterwards, or they keep WAL until its disk is full."
 )
 
 # RANK. Another member leads, and those up to this rank follow it, directly or in a cascade.
