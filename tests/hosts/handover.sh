@@ -314,13 +314,15 @@ case_galera_clients() {
 # keepalived's scripts for a stop hang, and a client keeps its connection to the proxy.
 case_keepalived_scripts() {
   start_lab 2 keepalived
-  on_each "$hosts" 'sed -i -e "1i global_defs {\n  shutdown_script \"/bin/sleep 600\"\n  shutdown_script_timeout 10\n}" \
-      -e "/^vrrp_instance/a notify_stop \"/bin/sleep 600\"" /etc/keepalived/keepalived.conf
+  on_each "$hosts" 'printf "%s\n" "#!/bin/sh" "touch /run/hung-\$1" "exec sleep 600" >/etc/keepalived/hang
+    chmod 755 /etc/keepalived/hang
+    sed -i -e "1i global_defs {\n  script_user root\n  shutdown_script \"/etc/keepalived/hang shutdown\"\n}" \
+      -e "/^vrrp_instance/a notify_stop \"/etc/keepalived/hang notify\"" /etc/keepalived/keepalived.conf
     systemctl restart keepalived'
   connect keepalived --setting probe-url=http://10.78.0.100/
   on 1 'systemd-run -q --scope setsid -f bash -c "sleep 600 <>/dev/tcp/10.78.0.100/80" >/dev/null 2>&1'
   expect_smooth_restart keepalived 3
-  on_each "$hosts" 'journalctl -u keepalived | grep -i "shutdown script"'
+  on_each "$hosts" 'journalctl -o cat -n 60 -u keepalived; ls /run/hung-notify /run/hung-shutdown'
 }
 
 run_case "$@"
