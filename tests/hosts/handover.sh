@@ -215,7 +215,7 @@ would_not_come_back() {
   on "$first" "sed -i 's|pg_hba: .|&host all all 10.0.0.5 md5, |' $config"
   on "$second" "mv $data/pg_notify /var/tmp"
   preflight_finds 'rejects postgresql.pg_hba .* invalid IP mask' 'without the folder .*pg_notify'
-  expect_no_match "a valid rule was not accepted" "postgresql-configuration; .*host-$primary" "$output"
+  expect_output "^Passed: .*postgresql-configuration; host-$primary"
   on_each "$primary $first" "sed -i 's|host[^,]*10.0.0.5[^,]*, ||' $config"
   on "$second" "mv /var/tmp/pg_notify $data"
 }

@@ -15,8 +15,10 @@ patroni_configuration() {
   tr '\n\0' ' \n' <"/proc/$1/environ" | patroni_variables_as_keys
 }
 
+# It replaces the calling shell, which saves each poll a process, so it belongs in a pipeline.
 patroni_variables_as_keys() {
-  awk -F = 'sub(/^PATRONI_/, "") { name = tolower($1); sub(/_/, ".", name); print name substr($0, length(name) + 1) }'
+  exec awk -F = '
+    sub(/^PATRONI_/, "") { name = tolower($1); sub(/_/, ".", name); print name substr($0, length(name) + 1) }'
 }
 
 # TEXT FUNCTION. Calls it with each line that is not empty. A pipe would need a subshell, and bash 4 writes a
