@@ -94,6 +94,24 @@ test_patroni_successor() {
   prints c patroni_successor
 }
 
+# The service's user can write only to the folder "open".
+test_patroni_parameter_paths() {
+  use_definition patroni <<'STAND_INS'
+as_service() { [ "$2" != -w ] || [ "$3" = "$data/open" ]; }
+postgres_setting() { echo "$ssl"; }
+STAND_INS
+  mkdir open
+  pid=$$ data=$work config_file=patroni.yml ssl=off
+  configuration="postgresql.parameters.unix_socket_directories=., $work/open/new"
+  succeeds patroni_check_parameter_paths
+  configuration="$configuration,$work/closed"
+  refuses "socket in $work/closed" patroni_check_parameter_paths
+  configuration=postgresql.parameters.ssl_key_file=$work/absent.key
+  succeeds patroni_check_parameter_paths
+  ssl=on
+  refuses absent.key patroni_check_parameter_paths
+}
+
 test_patroni_probe() {
   use_patroni
   listed="$(patroni_member a replica), $(patroni_member ::2 leader '"tags": {"name": "a"}, ')" answers=::2:5433=served

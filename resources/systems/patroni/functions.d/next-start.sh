@@ -125,7 +125,7 @@ postgres_validate() (
   service_user=$owner
   case $(stat -Lc %a "$data") in *7[05]0) ;; *) die "PostgreSQL refuses $data unless its mode is 0700 or 0750." ;; esac
   for name in pg_notify pg_replslot pg_tblspc pg_twophase pg_wal; do
-    [ -d "$data/$name" ] || die "PostgreSQL does not start without the folder $data/$name."
+    [ -d "$data/$name" ] || die "PostgreSQL does not start without the folder $data/$name. Restore it."
   done
   libraries=$(postgres_setting shared_preload_libraries) || {
     need_program "$bin/postgres" # A program that crashes does not name the cause.
@@ -155,7 +155,24 @@ postgres_validate() (
   errors=$(postgres_query "select 'Line ' || line_number || ' of pg_hba.conf: ' || error from pg_hba_file_rules
     where error is not null and type is null") || exit
   [ -z "$errors" ] || die "$errors"
+  patroni_check_parameter_paths || exit
   postgres_try_access_rules
+)
+
+# These reach postgresql.conf only when Patroni reloads or starts. It creates a missing folder for the socket if it can.
+patroni_check_parameter_paths() (
+  set -f
+  section=postgresql.parameters
+  for place in $(patroni_option "$section.unix_socket_directories" | tr ',"' '  '); do
+    case $place in /*) ;; *) continue ;; esac
+    as_service test -w "$(existing_path "$place")" ||
+      die "PostgreSQL cannot create its socket in $place, which $config_file names."
+  done
+  need_readable "$(postgres_file "$section.hba_file")"
+  patroni_lookup "$section.ssl" || option=$(postgres_setting ssl)
+  case $option in [oO][nN] | [tTyY1]*) ;; *) exit 0 ;; esac
+  need_certificate "$(postgres_file "$section.ssl_cert_file")" "$(postgres_file "$section.ssl_ca_file")"
+  need_key "$(postgres_file "$section.ssl_key_file")"
 )
 
 # Patroni writes pg_hba.conf from its own file at the next start. Only a starting server reads such rules, so new ones
