@@ -7,7 +7,8 @@ patroni_check_tools() {
   need_tools curl "$(program_beside "$program" patronictl || echo patronictl)" \
     "$bin/pg_ctl" "$bin/pg_controldata" "$bin/pg_isready"
   for tool in pg_ctl pg_controldata pg_isready; do
-    run_as "$owner" test -x "$bin/$tool" || die "PostgreSQL's user cannot run $bin/$tool."
+    [ -n "$(cd / && run_as "$owner" find -L "$bin/$tool" -executable)" ] ||
+      die "PostgreSQL's user cannot run $bin/$tool."
   done
 }
 
