@@ -21,10 +21,10 @@ Millis uptimeIn(const QByteArray& seconds)
 
 /// `words` are a line of resources/node/probe.sh.
 void addAttempt(HostProbes::Attempts& attempts, const QByteArrayList& words, TimePoint bootedAt,
-                const NodeId& source)
+                const NodeId& source, const Secrets& secrets)
 {
     const QByteArray& result = words[0];
-    const QString said = QString::fromUtf8(words.mid(3).join(' ')).trimmed();
+    const QString said = QString::fromUtf8(secrets.redacted(words.mid(3).join(' '))).trimmed();
     const Text starved = Text::tr("%1 was too busy").arg(source.value);
     const TimePoint from = bootedAt + uptimeIn(words[1]);
     const TimePoint until = bootedAt + uptimeIn(words[2]);
@@ -80,7 +80,7 @@ Async<HostProbes::Attempts> HostProbes::collect(const NodeId& source, bool isLas
             if (words.size() == 2 && words[0] == "now") { // the quickest answer is the most exact
                 loop->bootedAt = std::min(loop->bootedAt, m_hosts.now() - uptimeIn(words[1]));
             } else if (words.size() >= 3 && loop->bootedAt != TimePoint::max()) {
-                addAttempt(attempts, words, loop->bootedAt, source);
+                addAttempt(attempts, words, loop->bootedAt, source, m_hosts.secrets());
             }
         }
         return attempts;
