@@ -111,22 +111,26 @@ QJsonObject serviceJson(const quorum::Assessment& assessment)
 
 QJsonObject stepJson(const run::StepView& step)
 {
-    return {{QStringLiteral("id"), step.id.value},
-            {QStringLiteral("title"), step.title.english()},
-            {QStringLiteral("node"),
-             step.node ? QJsonValue(step.node->value) : QJsonValue(QJsonValue::Null)},
-            {QStringLiteral("state"), run::toString(step.state)},
-            {QStringLiteral("result"), step.result.english()},
-            {QStringLiteral("waitingFor"), step.waitingFor.english()},
-            {QStringLiteral("attempts"), step.attempts},
-            {QStringLiteral("command"), step.command},
-            {QStringLiteral("output"), step.output},
-            {QStringLiteral("instructions"), step.instructions.english()},
-            {QStringLiteral("link"), step.link},
-            {QStringLiteral("lookFor"), step.lookFor.english()},
-            {QStringLiteral("question"), step.question.english()},
-            {QStringLiteral("startedAt"), timeOrNull(step.startedAt)},
-            {QStringLiteral("endedAt"), timeOrNull(step.endedAt)}};
+    QJsonObject out{{QStringLiteral("id"), step.id.value},
+                    {QStringLiteral("title"), step.title.english()},
+                    {QStringLiteral("node"),
+                     step.node ? QJsonValue(step.node->value) : QJsonValue(QJsonValue::Null)},
+                    {QStringLiteral("state"), run::toString(step.state)},
+                    {QStringLiteral("result"), step.result.english()},
+                    {QStringLiteral("waitingFor"), step.waitingFor.english()},
+                    {QStringLiteral("attempts"), step.attempts},
+                    {QStringLiteral("command"), step.command},
+                    {QStringLiteral("output"), step.output},
+                    {QStringLiteral("instructions"), step.instructions.english()},
+                    {QStringLiteral("link"), step.link},
+                    {QStringLiteral("lookFor"), step.lookFor.english()},
+                    {QStringLiteral("question"), step.question.english()},
+                    {QStringLiteral("startedAt"), timeOrNull(step.startedAt)},
+                    {QStringLiteral("endedAt"), timeOrNull(step.endedAt)}};
+    if (step.batch != 0) {
+        out[u"batch"] = step.batch;
+    }
+    return out;
 }
 
 QJsonValue attentionJson(const std::optional<run::Attention>& attention)

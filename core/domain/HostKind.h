@@ -16,6 +16,7 @@ struct HostKind {
     bool isVoter = true;
     bool isUpgraded = true; ///< false: it gets no package and needs no version
     Variables settings{};   ///< defaults for such hosts, by id
+    bool goesInBatches = false;
     bool operator==(const HostKind&) const = default;
 };
 using HostKinds = std::map<QString, HostKind>; ///< by id
@@ -34,6 +35,7 @@ struct HostProfile {
     std::map<QString, Text> refusals{}; ///< action → why it cannot run on this host
     std::vector<HostDuty> duties{};     ///< of the other clusters that use this host
     std::vector<act::Command> hooks{};  ///< in the order in which they run (Hooks.h)
+    QStringList sharedWith{};           ///< the IDs of the other clusters that may use this host
 };
 using HostProfiles = std::map<NodeId, HostProfile>;
 

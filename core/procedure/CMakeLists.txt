@@ -4,6 +4,7 @@ quorate_library(NAME procedure
     check/Checks.cpp
     check/ChecksCluster.cpp
     check/ChecksNodes.cpp
+    Batches.cpp
     Duration.cpp
     load/Loader.cpp
     load/LoaderChecks.cpp
@@ -15,6 +16,7 @@ quorate_library(NAME procedure
     Parameters.cpp
     Paths.cpp
     Plan.cpp
+    plan/Batching.cpp
     plan/ConcreteStep.cpp
     plan/Duties.cpp
     plan/HookSteps.cpp

@@ -40,6 +40,7 @@ struct NodeChoice {
     QString fact{};
     bool isOptional = false; ///< no node needs to have the role or fact, or to lead
     QStringList kinds{};     ///< of host; empty: any
+    QString batch{};         ///< the parameter that says how many may be worked on at once
     bool operator==(const NodeChoice&) const = default;
 };
 

@@ -2,6 +2,7 @@
 #include "core/procedure/Plan.h"
 
 #include "core/base/VisibleText.h"
+#include "core/procedure/Batches.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/StepEffects.h"
 #include "core/procedure/Words.h"
@@ -22,7 +23,12 @@ QString localTimeText(TimePoint at)
 }
 
 /// Rounds after the first are only a fallback, so they add no expected time.
-Millis expectedOf(const PlanStep& step) { return step.round > 1 ? Millis(0) : step.expected; }
+Millis expectedOf(const Plan& plan, const PlanStep& step)
+{
+    return step.round > 1 || runsBesideEarlier(plan, int(&step - plan.steps.data()))
+               ? Millis(0)
+               : step.expected;
+}
 
 /// A later point at the same time replaces the earlier one, and a point that changes nothing is
 /// left out.
@@ -181,7 +187,7 @@ Millis Plan::expectedDuration() const
 {
     Millis sum(0);
     for (const PlanStep& step : steps) {
-        sum += expectedOf(step);
+        sum += expectedOf(*this, step);
     }
     return sum;
 }
@@ -193,14 +199,18 @@ std::vector<ForecastPoint> forecast(const Plan& plan)
     std::optional<NodeId> out;
     std::vector<NodeId> down;
     for (const PlanStep& step : plan.steps) {
+        const int index = int(&step - plan.steps.data());
+        if (runsBesideEarlier(plan, index)) {
+            continue;
+        }
         addStopped(plan, step, down);
         if (!down.empty()) {
             add(points, {at, plan.readyWithout(down), std::nullopt});
         } else if (step.takesVoterAway && !out) {
             out = step.node;
-            add(points, {at, plan.readyWithout({out.value_or(NodeId{})}), out});
+            add(points, {at, plan.readyWithout(leavingAt(plan, index)), out});
         }
-        at += expectedOf(step);
+        at += expectedOf(plan, step);
         if (step.endsSpan() || (step.kind == StepKind::WaitBack && out && out == step.node)) {
             out.reset();
             down.clear();

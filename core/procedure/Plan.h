@@ -53,6 +53,9 @@ struct PlanStep {
     /// The number of its `each` block, in a plan whose nodes are not all treated alike; else 0.
     int group = 0;
     Text phase{}; ///< the named part of the procedure that it is shown in; may be empty
+    /// The turns that follow each other with the same number are worked on at once; 0: alone.
+    int batch = 0;
+    bool isTogether = false; ///< every node of the batch finishes it before any goes on
     bool operator==(const PlanStep&) const = default;
 
     /// Whether it is the wait that ends an outage or a spread.

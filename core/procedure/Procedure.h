@@ -88,6 +88,7 @@ struct StepTemplate {
     StepData data{};
     std::optional<act::Command> proof{}; ///< the health gate that verifies a manual step
     Text phase{};                        ///< as in PlanStep
+    bool isTogether = false;             ///< as in PlanStep; not planned outside a batch
     bool operator==(const StepTemplate&) const = default;
 };
 

@@ -194,7 +194,7 @@ const QStringList& once()
 }
 const QStringList& each()
 {
-    static const QStringList list = words("order parallel kinds role optional steps");
+    static const QStringList list = words("order parallel batch kinds role optional steps");
     return list;
 }
 const QStringList& onOne()
@@ -244,7 +244,7 @@ const QStringList& step()
         "local-data-too "
         "grace drain-limit only-with only-without when expected warn-after limit retry "
         "point-of-no-return opens closes link look-for proof installs restarts capture pattern "
-        "only-if if-fact unless-fact phase");
+        "only-if if-fact unless-fact phase together");
     return list;
 }
 const QStringList& retry()

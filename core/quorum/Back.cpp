@@ -141,7 +141,9 @@ void readService(const Reading& look, const BackCriteria& criteria, BackReading&
     for (const Problem& problem : openProblems(faults, policy)) {
         const bool isOfDrain = problem.id == kNoSuccessor
                                || (problem.id == kNotServing && problem.node == criteria.node);
-        if ((criteria.mustServe || !isOfDrain) && !reading.missing.contains(problem.text)) {
+        const bool isOfBatch = std::ranges::count(criteria.beside, problem.node) > 0;
+        if ((criteria.mustServe || !isOfDrain) && !isOfBatch
+            && !reading.missing.contains(problem.text)) {
             reading.missing.append(problem.text);
         }
     }

@@ -15,7 +15,8 @@ struct BackCriteria {
     Millis stabilisation = std::chrono::minutes(2); ///< docs/limits.md: etcd voters
     int greenReadings = 2;                          ///< docs/limits.md, kops
     Millis greenInterval = Seconds(10);
-    bool mustServe = true; ///< false: a later step returns it to service
+    bool mustServe = true;        ///< false: a later step returns it to service
+    std::vector<NodeId> beside{}; ///< as in GateRequest
 };
 
 /// One reading checked against the criteria, with a text for each unmet one ("node-2 has not

@@ -33,6 +33,10 @@ struct Case {
         return own != nullptr && own->self.state == NodeState::NotReady
                && !own->self.service.serving.value_or(false);
     }
+    [[nodiscard]] bool isInWork(const NodeId& node) const
+    {
+        return node == request.leaving || std::ranges::count(request.beside, node) > 0;
+    }
     [[nodiscard]] bool isOnlyNode() const { return assessment.voters == 1 && leaving; }
     /// Voters that must be ready afterwards.
     [[nodiscard]] int needed() const
@@ -102,8 +106,8 @@ bool isSeenWorker(const Evidence& evidence, const NodeId& node)
 /// Someone took the node out of service on purpose, so it may be switched off at any moment.
 bool isCordoned(const Known& node) { return node.answer && node.answer->self.cordoned; }
 
-/// Visits every voter except the one that is leaving. None matters to the repair of a node that is
-/// down.
+/// Visits every voter except the one that is leaving and its batch. None matters to the repair of a
+/// node that is down.
 template <typename Each>
 void forOthers(const Case& c, Each each)
 {
@@ -111,7 +115,7 @@ void forOthers(const Case& c, Each each)
         return;
     }
     for (std::size_t index = 0; index < c.judgements.size(); ++index) {
-        if (c.evidence.voters[index].id != c.request.leaving) {
+        if (!c.isInWork(c.evidence.voters[index].id)) {
             each(c.evidence.voters[index], c.judgements[index]);
         }
     }
@@ -195,7 +199,7 @@ GateReason nobodyElse(const Case& c)
         }
     });
     for (const auto& [node, role] : c.evidence.members.butWorkers()) {
-        if (role != detail::Role::Voter && node != c.request.leaving
+        if (role != detail::Role::Voter && !c.isInWork(node)
             && isOtherMemberOut(c.evidence, node)) {
             finding.add(Verdict::No, Text::tr("%1 is out of service").arg(c.evidence.nameOf(node)));
         }
@@ -406,7 +410,7 @@ Text couldNotTell(const Case& c, const GateVerdict& gate)
 }
 
 /// A node's own problem does not forbid work on it, because that may be the repair.
-std::vector<Problem> problemsInTheWay(const Reading& reading, const NodeId& leaving)
+std::vector<Problem> problemsInTheWay(const Reading& reading, const Case& c)
 {
     const Assessment faults = findFaults(reading);
     const Policy& policy = reading.evidence.policy;
@@ -415,7 +419,7 @@ std::vector<Problem> problemsInTheWay(const Reading& reading, const NodeId& leav
         faults.service.problems, std::back_inserter(problems),
         [&](const Problem& one) { return one.id == kNodeError && !toleratesErrors(policy); });
     std::erase_if(problems, [&](const Problem& one) {
-        return one.node == leaving || one.id == kNoSuccessor || one.id == kTwoOwners;
+        return c.isInWork(one.node) || one.id == kNoSuccessor || one.id == kTwoOwners;
     });
     return problems;
 }
@@ -446,7 +450,7 @@ GateVerdict decideLeave(const Reading& reading, const GateRequest& request)
                 : keepsMajority(c);
     if (const Observation* own = evidence.freshOf(request.leaving);
         own != nullptr && evidence.traits().reportsService && !c.isDownAlready()) {
-        c.problems = problemsInTheWay(reading, request.leaving);
+        c.problems = problemsInTheWay(reading, c);
         if (const Text why = detail::whyNoSuccessor(evidence, *own); !why.isEmpty()) {
             available = {GateRule::KeepsMajority, Verdict::No, why};
         }

@@ -196,6 +196,8 @@ struct GateRequest {
     std::vector<NodeId> stillToLeave{};
     /// The operator explicitly accepted an outage. Only applies to a single-node cluster.
     bool outageAccepted = false;
+    /// The rest of its batch. They may be in any state, and count as out for every rule.
+    std::vector<NodeId> beside{};
 };
 
 struct GateVerdict {

@@ -18,6 +18,13 @@ int holdersOf(const RuleCount& count)
     return static_cast<int>(count.holders.size()) + count.unlistedReady;
 }
 
+int holdersAmong(const RuleCount& count, const std::vector<NodeId>& nodes)
+{
+    return static_cast<int>(std::ranges::count_if(nodes, [&count](const NodeId& node) {
+        return std::ranges::count(count.holders, node) > 0;
+    }));
+}
+
 int countedBy(const Evidence& evidence, const AvailabilityRule& rule)
 {
     return rule.counted(static_cast<int>(evidence.voters.size()), evidence.kinds);
@@ -273,7 +280,7 @@ RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const G
             || (isOwnerRule(count)
                     ? isStandby && count.rule.counts(kindOf(a.kinds, request.leaving))
                     : owns && countsSuccessor(evidence, count.rule));
-        const int after = count.margin - (costs ? 1 : 0);
+        const int after = count.margin - (costs ? 1 : 0) - holdersAmong(count, request.beside);
         const int reserve = std::max(evidence.policy.reserve, 0);
         margin = std::min(margin, after);
         all.append(ruleText(evidence, count));

@@ -23,7 +23,8 @@ bool isUnplannedStop(const run::RunState& state)
 /// Whether nothing that the run does explains why the node is out of service.
 bool isUnexplained(const procedure::Plan& plan, const run::RunState& state, const NodeRecord& node)
 {
-    const bool hasFailed = state.attention && state.attention->isFailure();
+    const std::optional<run::Attention>& stop = run::turnOfNode(state, node.id).attention;
+    const bool hasFailed = stop && stop->isFailure();
     if (run::isHeld(state, node.id)) {
         return hasFailed || std::ranges::count(state.watch.silent, node.id) > 0;
     }

@@ -130,11 +130,37 @@ constexpr Wording kWordings[] = {
      QT_TRANSLATE_NOOP("Text", "Restore access to the node, then resume.")},
 };
 
+/// Empty unless another node of the batch is out, or has stopped too.
+Text restOfBatchText(const RunState& state)
+{
+    QStringList stopped;
+    for (const Turn& other : state.batch.others) {
+        if (other.phase == RunPhase::Paused) {
+            stopped.append(other.batchNode.value);
+        }
+    }
+    const std::vector<NodeId> out = nodesHeldInTurns(state);
+    if (stopped.isEmpty() && std::ranges::count(out, state.nodeOut) == std::ssize(out)) {
+        return {};
+    }
+    TextList parts;
+    if (!stopped.isEmpty()) {
+        parts.append(Text::tr("The run has also stopped on %1").arg(Text::list(stopped)));
+    }
+    if (!out.empty()) {
+        parts.append(Text::tr("Out of service for this run: %1").arg(detail::listOfNodes(out)));
+    }
+    return Text::join(parts, ". ");
+}
+
 /// Empty if the run has begun, but holds nothing.
 Text unharmedOf(const procedure::Plan& plan, const RunState& state)
 {
     if (!state.nodesDown.empty()) {
         return Text::tr("The run has not confirmed the end of its planned outage");
+    }
+    if (Text batch = restOfBatchText(state); !batch.isEmpty()) {
+        return batch;
     }
     if (state.nodeOut && stepAt(plan, state.current).span == procedure::Span::Spread) {
         return Text::tr("The product upgrades the other nodes automatically");

@@ -4,6 +4,7 @@ quorate_library(NAME run
     Attention.cpp
     Availability.cpp
     Checkpoint.cpp
+    detail/Batch.cpp
     detail/Cancelling.cpp
     detail/Captured.cpp
     detail/CheckStep.cpp

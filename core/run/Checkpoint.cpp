@@ -2,6 +2,7 @@
 #include "core/run/Checkpoint.h"
 
 #include "core/base/Json.h"
+#include "core/procedure/Batches.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Order.h"
 
@@ -18,7 +19,7 @@ constexpr qint64 kCheckpointCountMax = 1'000'000'000; ///< leaves room to count 
 
 /// A new coordinator checks everything again, so all that matters is whether the step has been
 /// sent.
-Stage coarseStage(const RunState& state)
+Stage coarseStage(const Turn& state)
 {
     const bool isMidway = state.stage == Stage::Lease || state.stage == Stage::LookAll;
     const Stage stage = isMidway ? state.stageBefore : state.stage;
@@ -67,11 +68,36 @@ QJsonObject stepCheckpoint(const StepProgress& step)
                          {"wasDone", step.wasDone}});
 }
 
-/// The steps after the current one that have been started ahead, or are to be repeated.
-QJsonArray laterCheckpoints(const RunState& state)
+QJsonObject turnCheckpoint(const Turn& turn)
+{
+    return sparseObject({{"step", turn.batchNode.isEmpty() ? 0 : turn.current + 1},
+                         {"stage", toString(coarseStage(turn))},
+                         {"tries", turn.tries},
+                         {"generation", turn.generation},
+                         {"newKey", turn.newKey},
+                         {"accepted", turn.operation.has_value()},
+                         {"nodeOut", turn.nodeOut.value_or(NodeId{}).value},
+                         {"installed", turn.installedInHold},
+                         {"bootBefore", turn.bootIdBeforeReboot}});
+}
+
+/// A turn that has ended is listed only if it has left its node out of service.
+QJsonArray otherTurnCheckpoints(const RunState& state)
+{
+    QJsonArray turns;
+    for (const Turn& other : state.batch.others) {
+        if (state.batch.isOpen && (other.stage != Stage::Idle || other.nodeOut)) {
+            turns.append(turnCheckpoint(other));
+        }
+    }
+    return turns;
+}
+
+/// The steps after `last` that have been started ahead, or are to be repeated.
+QJsonArray laterCheckpoints(const RunState& state, int last)
 {
     QJsonArray steps;
-    for (int index = state.current + 1; index < std::ssize(state.steps); ++index) {
+    for (int index = last + 1; index < std::ssize(state.steps); ++index) {
         const StepProgress& step = detail::progressAt(state, index);
         if (step.startedAt || step.wasDone) {
             steps.append(sparseObject({{"step", index + 1},
@@ -130,8 +156,13 @@ public:
         each("later", &CheckpointReader::readLaterStep);
         each("cleanup", &CheckpointReader::readCleanup);
         each("hosts", &CheckpointReader::readHost);
-        readPosition();
         readNodes();
+        if (m_in.has("step")) {
+            readBatch();
+        } else {
+            readTurn(m_in);
+        }
+        requireTurnsForPlannedSteps();
         readPhase();
         for (const QString& key : m_in.strings("jobs")) {
             const StepId step{key.section(u'/', 1, 1)};
@@ -212,8 +243,8 @@ private:
         step.leftOut = in.booleanOr("leftOut", false);
         step.isAbandoned = in.booleanOr("abandoned", false);
         step.wasDone = in.booleanOr("wasDone", false);
-        require(step.state != StepState::Planned && step.startedAt
-                    && (step.endedAt || step.state != StepState::Done),
+        require(step.state == StepState::Planned
+                    || (step.startedAt && (step.endedAt || step.state != StepState::Done)),
                 "steps");
         const auto result = m_inherited.results.find(stepAt(plan(), m_state.current).id);
         step.result = result != m_inherited.results.end() ? result->second
@@ -275,24 +306,30 @@ private:
         }
     }
 
-    void readPosition()
+    void readTurn(JsonReader& in)
     {
-        const QString stage = m_in.string("stage");
+        if (const auto out = in.optionalString("nodeOut")) {
+            m_state.nodeOut = node(*out, "nodeOut");
+            require(m_state.current >= 0, "steps");
+        }
+        m_state.installedInHold = in.booleanOr("installed", false);
+        m_state.bootIdBeforeReboot = in.stringOr("bootBefore", {});
+        const QString stage = in.string("stage");
         m_state.stage = Stage::Between;
         m_state.limitFrom = m_now;
         if (stage == toString(Stage::Between) || !require(m_state.current >= 0, "stage")) {
             return;
         }
         const procedure::PlanStep& step = stepAt(plan(), m_state.current);
-        m_state.tries = count(m_in, "tries");
-        m_state.generation = count(m_in, "generation");
-        m_state.newKey = m_in.booleanOr("newKey", false);
+        m_state.tries = count(in, "tries");
+        m_state.generation = count(in, "generation");
+        m_state.newKey = in.booleanOr("newKey", false);
         m_state.stage = Stage::Look;
         if (stage != toString(Stage::Look)
             && require(stage == toString(Stage::Sent) && step.act, "stage")) {
             m_state.stage = step.kind == procedure::StepKind::Manual ? Stage::Ask : Stage::Probe;
         }
-        if (m_in.booleanOr("accepted", false)) {
+        if (in.booleanOr("accepted", false)) {
             m_state.operation = OperationId{detail::keyOf(m_state, step)};
         }
         // Nobody has asked to retry this failure. Its job tells the cause again.
@@ -304,23 +341,61 @@ private:
         }
     }
 
+    /// The steps have been read up to the last one of the batch.
+    void readBatch()
+    {
+        m_batch = procedure::batchAt(plan(), m_state.current);
+        if (!require(m_batch.last == m_state.current && !m_batch.nodes.empty(), "step")) {
+            return;
+        }
+        m_state.batch.isOpen = true;
+        m_state.batch.meetings = count(m_in, "meetings");
+        readTurnOfBatch(m_in);
+        each("turns", &CheckpointReader::readOtherTurn);
+    }
+
+    void readTurnOfBatch(JsonReader& in)
+    {
+        const int index = count(in, "step", m_batch.last + 1) - 1;
+        m_state.current = require(index >= m_batch.first, "step") ? index : m_batch.first;
+        m_state.batchNode = stepAt(plan(), m_state.current).node.value_or(NodeId{});
+        require(std::ranges::count(m_state.batch.others, m_state.batchNode, &Turn::batchNode) == 0,
+                "turns");
+        readTurn(in);
+    }
+
+    void readOtherTurn(JsonReader& in)
+    {
+        std::swap<Turn>(m_state, m_state.batch.others.emplace_back());
+        readTurnOfBatch(in);
+        std::swap<Turn>(m_state, m_state.batch.others.back());
+    }
+
+    /// Only a turn of a batch can have steps left that come before steps which have begun.
+    void requireTurnsForPlannedSteps()
+    {
+        for (int index = 0; index <= std::max(m_state.current, m_batch.last); ++index) {
+            const NodeId owner = stepAt(plan(), index).node.value_or(NodeId{});
+            const Turn& turn = turnOfNode(m_state, owner);
+            const bool isAhead =
+                m_state.batch.isOpen && turn.batchNode == owner && index > turn.current;
+            require((detail::progressAt(m_state, index).state == StepState::Planned) == isAhead,
+                    "steps");
+        }
+    }
+
     void readNodes()
     {
-        if (const auto out = m_in.optionalString("nodeOut")) {
-            m_state.nodeOut = node(*out, "nodeOut");
-        }
         for (const QString& name : m_in.strings("nodesDown")) {
             m_state.nodesDown.push_back(node(name, "nodesDown"));
         }
-        require(m_state.current >= 0 || (!m_state.nodeOut && m_state.nodesDown.empty()), "steps");
+        require(m_state.current >= 0 || m_state.nodesDown.empty(), "steps");
         for (const QString& name : m_in.strings("leftAlone")) {
             m_state.watch.leftAlone.push_back(node(name, "leftAlone"));
         }
         for (JsonReader& gate : m_in.objects("gates")) {
             m_state.bootIdAtGate[node(gate.string("node"), "gates")] = gate.stringOr("boot", {});
         }
-        m_state.installedInHold = m_in.booleanOr("installed", false);
-        m_state.bootIdBeforeReboot = m_in.stringOr("bootBefore", {});
     }
 
     void readPhase()
@@ -332,6 +407,9 @@ private:
         m_state.problem = m_in.booleanOr("failed", false);
         m_state.phase = m_state.returnTo =
             m_in.booleanOr("cancelling", false) ? RunPhase::Cancelling : RunPhase::Running;
+        for (Turn& other : m_state.batch.others) {
+            other.phase = other.returnTo = m_state.phase;
+        }
         if (m_in.booleanOr("interrupted", false) && require(m_state.current >= 0, "interrupted")
             && !m_in.error()) {
             m_state.phase = RunPhase::Paused;
@@ -344,6 +422,7 @@ private:
     TimePoint m_now;
     JsonReader m_in;
     RunState m_state;
+    procedure::BatchSpan m_batch;
 };
 
 } // namespace
@@ -362,24 +441,20 @@ QJsonObject checkpointOf(const procedure::Plan& plan, const RunState& state)
     const auto host = [&](const auto& entry) {
         return hostCheckpoint(plan, state.watch, entry.first);
     };
-    return sparseObject(
+    const int last = state.batch.isOpen
+                         ? procedure::batchAt(planOf(plan, state), state.current).last
+                         : state.current;
+    QJsonObject checkpoint = sparseObject(
         {{"engine", int(state.engine)},
          {"postponed", arrayFrom(state.postponedAt, postponement)},
-         {"steps",
-          arrayFrom(std::span(state.steps.data(), std::size_t(state.current) + 1), stepCheckpoint)},
-         {"later", laterCheckpoints(state)},
-         {"stage", toString(coarseStage(state))},
-         {"tries", state.tries},
-         {"generation", state.generation},
-         {"newKey", state.newKey},
-         {"accepted", state.operation.has_value()},
+         {"steps", arrayFrom(std::span(state.steps.data(), std::size_t(last) + 1), stepCheckpoint)},
+         {"later", laterCheckpoints(state, last)},
+         {"turns", otherTurnCheckpoints(state)},
+         {"meetings", state.batch.meetings},
          {"jobs", arrayFrom(state.jobKeys, [](const auto& entry) { return entry.second; })},
          {"cleanup", arrayFrom(state.obligations, cleanup)},
-         {"nodeOut", state.nodeOut.value_or(NodeId{}).value},
          {"nodesDown", arrayFrom(state.nodesDown, &NodeId::value)},
          {"leftAlone", arrayFrom(state.watch.leftAlone, &NodeId::value)},
-         {"installed", state.installedInHold},
-         {"bootBefore", state.bootIdBeforeReboot},
          {"gates", arrayFrom(state.bootIdAtGate, gate)},
          {"hosts", arrayFrom(state.watch.hosts, host)},
          {"warnings", arrayFrom(state.acceptedWarnings, std::identity())},
@@ -390,6 +465,11 @@ QJsonObject checkpointOf(const procedure::Plan& plan, const RunState& state)
          {"failed", state.problem},
          {"cancelling",
           state.phase == RunPhase::Cancelling || state.returnTo == RunPhase::Cancelling}});
+    const QJsonObject own = turnCheckpoint(state);
+    for (auto field = own.begin(); field != own.end(); ++field) {
+        checkpoint.insert(field.key(), field.value());
+    }
+    return checkpoint;
 }
 
 Result<RunState> inheritedState(const procedure::Plan& plan, const RunId& id,

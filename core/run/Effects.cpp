@@ -34,6 +34,7 @@ QString toString(Stage stage)
     case Stage::Preflight: return QStringLiteral("preflight");
     case Stage::Compare: return QStringLiteral("compare");
     case Stage::Target: return QStringLiteral("target");
+    case Stage::Batch: return QStringLiteral("batch");
     }
     return {};
 }

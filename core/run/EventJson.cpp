@@ -150,7 +150,7 @@ Result<T> answerFrom(JsonReader& in, Take take)
     return take();
 }
 
-QJsonObject memoryJson(const Memory& memory)
+QJsonObject turnMemoryJson(const TurnMemory& memory)
 {
     QJsonObject object;
     putTime(object, "greenSince", memory.back.greenSince);
@@ -158,23 +158,50 @@ QJsonObject memoryJson(const Memory& memory)
     object[QStringLiteral("greenCount")] = memory.back.greenCount;
     putText(object, "missing", memory.missing);
     object[QStringLiteral("reason")] = memory.reason;
+    return object;
+}
+
+QJsonObject memoryJson(const Memory& memory)
+{
+    QJsonObject object = turnMemoryJson({memory.back, memory.missing, memory.reason});
     putTime(object, "gapSince", memory.gapSince);
     putTime(object, "leaseExpiresAt", memory.leaseExpiresAt);
     putTime(object, "leaseRenewAt", memory.leaseRenewAt);
+    QJsonArray beside;
+    for (const auto& [node, its] : memory.beside) {
+        QJsonObject turn = turnMemoryJson(its);
+        turn[QStringLiteral("node")] = node.value;
+        beside.append(turn);
+    }
+    if (!beside.isEmpty()) {
+        object[QStringLiteral("beside")] = beside;
+    }
     return object;
+}
+
+TurnMemory turnMemoryFrom(JsonReader& in)
+{
+    return {.back = {.greenSince = in.optionalTime("greenSince"),
+                     .lastGreen = in.optionalTime("lastGreen"),
+                     .greenCount = static_cast<int>(in.integer("greenCount"))},
+            .missing = textIn(in, "missing"),
+            .reason = in.stringOr("reason", {})};
 }
 
 Memory memoryFrom(JsonReader& in)
 {
+    const TurnMemory own = turnMemoryFrom(in);
     Memory memory;
-    memory.back.greenSince = in.optionalTime("greenSince");
-    memory.back.lastGreen = in.optionalTime("lastGreen");
-    memory.back.greenCount = static_cast<int>(in.integer("greenCount"));
-    memory.missing = textIn(in, "missing");
-    memory.reason = in.stringOr("reason", {});
+    memory.back = own.back;
+    memory.missing = own.missing;
+    memory.reason = own.reason;
     memory.gapSince = in.optionalTime("gapSince");
     memory.leaseExpiresAt = in.optionalTime("leaseExpiresAt");
     memory.leaseRenewAt = in.optionalTime("leaseRenewAt");
+    for (JsonReader& turn : in.objects("beside")) {
+        memory.beside[NodeId{turn.string("node")}] = turnMemoryFrom(turn);
+        in.absorb(turn);
+    }
     return memory;
 }
 

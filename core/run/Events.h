@@ -23,6 +23,7 @@ enum class EngineVersion {
     Verifies = 4,
     /// Checks the next host during a stabilisation, and judges the target by the last step's poll.
     /// Records parallel jobs when they start, and never records a started action as skipped.
+    /// Works on the nodes of a batch at once.
     ChecksEarly = 5,
     Current = ChecksEarly
 };
@@ -127,6 +128,14 @@ using EventBody = std::variant<event::Started, event::Observed, event::Performed
                                event::Woke, event::Commanded, event::Resumed, event::Interrupted,
                                event::JournalFailed, event::Inspected, event::Sampled>;
 
+/// What Memory holds for a turn that is not the current one.
+struct TurnMemory {
+    quorum::BackProgress back{};
+    Text missing{};
+    QString reason{};
+    bool operator==(const TurnMemory&) const = default;
+};
+
 /// State that is kept between events without journalling every change. It is stored with each
 /// journalled event, so that a replay makes the same decisions.
 struct Memory {
@@ -136,6 +145,7 @@ struct Memory {
     std::optional<TimePoint> leaseExpiresAt;
     std::optional<TimePoint> leaseRenewAt;
     std::optional<TimePoint> gapSince{}; ///< set from a gap until every node has been polled again
+    std::map<NodeId, TurnMemory> beside{};
     bool operator==(const Memory&) const = default;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/HostChecks.h"
 
+#include "core/procedure/Batches.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/quorum/Service.h"
 #include "core/run/detail/Progress.h"
@@ -83,6 +84,9 @@ procedure::InspectionRequest inspectionRequest(const procedure::Plan& plan, cons
             && (step.node == node
                 || std::ranges::count(detail::disturbedBy(plan, index), node) > 0)) {
             request.acts.push_back(inspectedAct(plan, step));
+            if (step.batch != 0 && request.batch.empty()) {
+                request.batch = procedure::batchAt(plan, index).nodes;
+            }
         }
     }
     if (plan.installs() && !plan.targetVersion.isNull()) {

@@ -86,9 +86,11 @@ std::optional<TimePoint> wakeAt(const procedure::Plan& made, const RunState& sta
             earliest = candidate;
         }
     };
-    if (state.phase != RunPhase::Paused) {
-        consider(state.stage == Stage::RetryPause ? state.retryAt : std::nullopt);
-        consider(detail::deadlineOf(plan, state));
+    for (const Turn* turn : turnsOf(state)) {
+        if (turn->phase != RunPhase::Paused && !turn->isSuspended) {
+            consider(turn->stage == Stage::RetryPause ? turn->retryAt : std::nullopt);
+            consider(detail::deadlineOf(plan, state, *turn));
+        }
     }
     return earliest;
 }
@@ -102,30 +104,19 @@ QString leaseOwner(const RunState& state)
 
 bool sameProgress(const RunState& left, const RunState& right)
 {
-    return left.id == right.id && left.phase == right.phase && left.returnTo == right.returnTo
+    return left.id == right.id && left.Turn::operator==(right) && left.batch == right.batch
            && left.startedAt == right.startedAt && left.endedAt == right.endedAt
-           && left.steps == right.steps && left.current == right.current
-           && left.stage == right.stage && left.stageBefore == right.stageBefore
-           && left.serial == right.serial && left.stageSince == right.stageSince
-           && left.limitFrom == right.limitFrom && left.retryAt == right.retryAt
-           && left.tries == right.tries && left.generation == right.generation
-           && left.newKey == right.newKey && left.operation == right.operation
-           && left.before == right.before && left.nodeOut == right.nodeOut
-           && left.isNodeOverdue == right.isNodeOverdue
-           && left.installedInHold == right.installedInHold
-           && left.bootIdBeforeReboot == right.bootIdBeforeReboot
-           && left.bootIdAtGate == right.bootIdAtGate && left.obligations == right.obligations
-           && left.attention == right.attention && left.pauseWished == right.pauseWished
+           && left.steps == right.steps && left.bootIdAtGate == right.bootIdAtGate
+           && left.obligations == right.obligations && left.pauseWished == right.pauseWished
            && left.problem == right.problem && left.lease == right.lease
            && left.votersSeen == right.votersSeen && left.acceptedWarnings == right.acceptedWarnings
-           && left.lookAllAfterLease == right.lookAllAfterLease && left.startedBy == right.startedBy
-           && left.pausedBefore == right.pausedBefore && left.postponed == right.postponed
+           && left.startedBy == right.startedBy && left.postponed == right.postponed
            && left.engine == right.engine && left.nodesDown == right.nodesDown
            && left.values == right.values && left.windowWaivedUntil == right.windowWaivedUntil
-           && left.conditionWaived == right.conditionWaived && left.watch == right.watch
-           && left.schedule == right.schedule && left.probe == right.probe
-           && left.lineage == right.lineage && left.isHandedOver == right.isHandedOver
-           && left.jobKeys == right.jobKeys && left.endedGaps == right.endedGaps;
+           && left.watch == right.watch && left.schedule == right.schedule
+           && left.probe == right.probe && left.lineage == right.lineage
+           && left.isHandedOver == right.isHandedOver && left.jobKeys == right.jobKeys
+           && left.endedGaps == right.endedGaps;
 }
 
 } // namespace quorate::run

@@ -97,7 +97,8 @@ enum class Stage {
     Window,    ///< until the maintenance window opens
     Preflight, ///< a host is inspected before the step disturbs it
     Compare,   ///< between steps: a host that is back is inspected
-    Target     ///< after the last step, until every node has reported the target version
+    Target,    ///< after the last step, until every node has reported the target version
+    Batch      ///< until the other nodes of the batch have come as far
 };
 QString toString(Stage stage);
 
@@ -166,23 +167,11 @@ struct Schedule {
     bool operator==(const Schedule&) const = default;
 };
 
-/// Built by folding events; callers read it through viewOf. Everything except `live` is determined
-/// by the journalled events alone.
-struct RunState {
-    RunId id;
-    QString startedBy;
-    std::vector<QString> acceptedWarnings;
-    EngineVersion engine = EngineVersion::Current;
+/// Where the work stands. A run has one such position, or one for each node of a batch.
+struct Turn {
     RunPhase phase = RunPhase::Ready;
     RunPhase returnTo = RunPhase::Running; ///< the phase before a pause or an interruption
-    std::optional<TimePoint> startedAt;
-    std::optional<TimePoint> endedAt;
-    std::vector<StepProgress> steps; ///< parallel to planOf().steps
     int current = -1;
-    /// The plan with the remaining nodes reordered after a leader change; null: original order.
-    std::shared_ptr<const procedure::Plan> rearranged;
-    std::vector<NodeId> postponed; ///< nodes deferred because they were leader on their turn
-    std::vector<int> postponedAt;  ///< the step that was current each time
     Stage stage = Stage::Idle;
     Stage stageBefore = Stage::Idle; ///< saved while the lease is (re)acquired
     bool lookAllAfterLease = false;
@@ -200,9 +189,48 @@ struct RunState {
     bool isNodeOverdue = false; ///< the run stopped while `nodeOut` was down, and it still is
     bool installedInHold = false;
     QString bootIdBeforeReboot;
+    std::optional<Attention> attention;
+    bool conditionWaived = false; ///< a person wants the current step although a fact is missing
+    NodeId batchNode;             ///< whose turn of a batch this is
+    bool isSuspended = false;     ///< of a batch: it waits until the run has been resumed
+    bool operator==(const Turn&) const = default;
+};
+
+/// What the current step's job has last reported. It is not journalled.
+struct JobReport {
+    std::optional<double> progress;
+    Text progressText;
+    QString output;
+};
+
+/// The nodes that are worked on at once (detail/Batch.h). Their turns end in the stage Idle.
+struct Batch {
+    bool isOpen = false;
+    /// All but the run's own turn, which is the one that matters most to the operator. Once the
+    /// batch is over, only those remain whose nodes a cancel has left out of service.
+    std::vector<Turn> others{};
+    int meetings = 0; ///< how often all of them have waited for each other
+    bool operator==(const Batch&) const = default;
+};
+
+/// Built by folding events; callers read it through viewOf. Everything except `live` is determined
+/// by the journalled events alone.
+struct RunState : Turn {
+    RunId id;
+    QString startedBy;
+    std::vector<QString> acceptedWarnings;
+    EngineVersion engine = EngineVersion::Current;
+    std::optional<TimePoint> startedAt;
+    std::optional<TimePoint> endedAt;
+    std::vector<StepProgress> steps; ///< parallel to planOf().steps
+    /// The plan with the remaining nodes reordered after a leader change; null: original order.
+    std::shared_ptr<const procedure::Plan> rearranged;
+    std::vector<NodeId> postponed; ///< nodes deferred because they were leader on their turn
+    std::vector<int> postponedAt;  ///< the step that was current each time
+    Batch batch;
+    int lastSerial = 0; ///< of any turn
     std::map<NodeId, QString> bootIdAtGate;
     std::vector<ObligationView> obligations;
-    std::optional<Attention> attention;
     std::optional<TimePoint> pausedAt; ///< the latest time
     bool pauseWished = false;
     bool problem = false; ///< a person ended the run because of a problem
@@ -213,7 +241,6 @@ struct RunState {
     std::vector<NodeId> nodesDown;    ///< stopped by the outage that is under way
     std::map<StepId, QString> values; ///< by the step that captures them
     int windowWaivedUntil = -1;       ///< a person let the steps up to this one overrun the window
-    bool conditionWaived = false; ///< a person wants the current step although a fact is missing
     std::optional<Schedule> schedule;
     Lineage lineage;
     bool isHandedOver = false;
@@ -221,17 +248,16 @@ struct RunState {
     Watch watch;
     ProbeRecord probe;
 
-    struct Live {
+    struct Live : JobReport {
         Memory memory;
         SnapshotPtr snapshot;
-        std::optional<double> progress;
-        Text progressText;
-        QString output;
+        std::map<NodeId, JobReport> beside;
         /// Set if the run has no coordinator (the pause reason, or "interrupted") or the journal
         /// cannot be written. Commands are accepted only after Resumed.
         std::optional<Attention> overlay;
         TimePoint lastEventAt;
     } live;
+    bool operator==(const RunState&) const = delete; ///< see sameProgress
 };
 /// Compares only the state that is determined by the journal.
 bool sameProgress(const RunState& left, const RunState& right);

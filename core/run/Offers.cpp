@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/NodeTargets.h"
 #include "core/run/HostChecks.h"
+#include "core/run/detail/Batch.h"
 #include "core/run/detail/Cancelling.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Parallel.h"
@@ -176,6 +177,12 @@ Text cancelConsequence(const Plan& plan, const RunState& state)
     if (!state.nodesDown.empty()) {
         parts.append(Text::tr("Quorate will end the outage first"));
     }
+    if (const std::vector<NodeId> beside = detail::nodesBeside(state);
+        state.batch.meetings > 0 && !beside.empty()) {
+        parts.append(Text::tr("Quorate will finish the steps that are under way on %1, and return "
+                              "each healthy node to service")
+                         .arg(detail::listOfNodes(beside)));
+    }
     const bool isCareful = state.engine >= EngineVersion::Verifies;
     if (isReturnInDoubt(plan, state)) {
         parts.append(Text::tr("Quorate will return %1 to service only if it is healthy. Otherwise "
@@ -288,6 +295,19 @@ Text retriesAfterCheck()
         "Quorate checks whether the step was completed, and repeats it only if it was not");
 }
 
+/// A retry covers every node of the batch whose action has failed.
+Text retryTitle(const RunState& state, const PlanStep& step)
+{
+    const auto others = std::ranges::count_if(state.batch.others, [&state](const Turn& other) {
+        return other.phase == RunPhase::Paused && other.attention && state.attention
+               && other.attention->code == state.attention->code;
+    });
+    if (others > 0) {
+        return Text::tr("Retry on %1 nodes").arg(others + 1);
+    }
+    return step.node ? Text::tr("Retry on %1").arg(step.node->value) : Text::tr("Retry step");
+}
+
 std::vector<CommandOffer> failureOffers(const Plan& plan, const RunState& state)
 {
     const PlanStep& step = stepAt(plan, state.current);
@@ -295,8 +315,7 @@ std::vector<CommandOffer> failureOffers(const Plan& plan, const RunState& state)
     std::vector<CommandOffer> offers;
     if (step.act) {
         offers.push_back(
-            {RunCommand::RetryStep,
-             step.node ? Text::tr("Retry on %1").arg(step.node->value) : Text::tr("Retry step"),
+            {RunCommand::RetryStep, retryTitle(state, step),
              isJob ? Text::tr("The action runs again from the start") : retriesAfterCheck()});
     }
     if (isJob && effectsOf(step).installs) {
@@ -398,11 +417,34 @@ CommandOffer overrideOffer(const Plan& plan, const RunState& state,
 
 CommandOffer endOffer(const RunState& state, RunCommand command)
 {
+    if (const std::vector<NodeId> out = nodesHeldInTurns(state);
+        std::ranges::count(out, state.nodeOut) < std::ssize(out)) {
+        return {command, Text::tr("End run now"),
+                Text::tr("The run ends immediately. These nodes are left as they are: %1")
+                    .arg(detail::listOfNodes(out))};
+    }
     return {
         command, Text::tr("End run now"),
         state.nodeOut
             ? Text::tr("The run ends immediately. %1 is left as it is").arg(state.nodeOut->value)
             : Text::tr("The run ends immediately. The cluster is left as it is")};
+}
+
+CommandOffer pauseOffer(const Plan& plan, const RunState& state)
+{
+    if (state.batch.meetings > 0) {
+        return {RunCommand::Pause, Text::tr("Pause after this batch"),
+                Text::tr("The run pauses once every node of the batch is back in service")};
+    }
+    if (const std::optional<NodeId> atWork = detail::nodeAtWork(plan, state)) {
+        return {RunCommand::Pause, Text::tr("Pause when %1 is back").arg(atWork->value),
+                Text::tr("The run pauses once %1 is back in service").arg(atWork->value)};
+    }
+    const std::optional<NodeId> before = detail::nextToLeave(plan, state);
+    return {RunCommand::Pause,
+            before ? Text::tr("Pause before %1").arg(before->value)
+                   : Text::tr("Pause before the next step"),
+            Text::tr("The run pauses once the current step has finished")};
 }
 
 std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
@@ -486,19 +528,10 @@ std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
     }
     switch (state.phase) {
     case RunPhase::Paused: return whilePaused(plan, state);
-    case RunPhase::Running: {
-        const std::optional<NodeId> before = detail::nextToLeave(plan, state);
-        const std::optional<NodeId> atWork = detail::nodeAtWork(plan, state);
-        offers.push_back(
-            {RunCommand::Pause,
-             atWork   ? Text::tr("Pause when %1 is back").arg(atWork->value)
-             : before ? Text::tr("Pause before %1").arg(before->value)
-                      : Text::tr("Pause before the next step"),
-             atWork ? Text::tr("The run pauses once %1 is back in service").arg(atWork->value)
-                    : Text::tr("The run pauses once the current step has finished")});
+    case RunPhase::Running:
+        offers.push_back(pauseOffer(plan, state));
         offers.push_back(cancelOffer(plan, state));
         break;
-    }
     case RunPhase::Pausing:
         offers.push_back({RunCommand::Resume, Text::tr("Keep running"),
                           Text::tr("The run continues without pausing")});

@@ -23,9 +23,36 @@ bool takesAway(const procedure::PlanStep& step)
     return step.node.has_value() && effectsOf(step).takesAway;
 }
 
+std::vector<const Turn*> turnsOf(const RunState& state)
+{
+    std::vector<const Turn*> turns{&state};
+    for (const Turn& other : state.batch.others) {
+        turns.push_back(&other);
+    }
+    std::ranges::sort(turns, {}, &Turn::current);
+    return turns;
+}
+
+const Turn& turnOfNode(const RunState& state, const NodeId& node)
+{
+    const auto found = std::ranges::find(state.batch.others, node, &Turn::batchNode);
+    return found == state.batch.others.end() ? static_cast<const Turn&>(state) : *found;
+}
+
+std::vector<NodeId> nodesHeldInTurns(const RunState& state)
+{
+    std::vector<NodeId> nodes;
+    for (const Turn* turn : turnsOf(state)) {
+        if (turn->nodeOut) {
+            nodes.push_back(*turn->nodeOut);
+        }
+    }
+    return nodes;
+}
+
 bool isHeld(const RunState& state, const NodeId& node)
 {
-    return state.nodeOut == node || std::ranges::count(state.nodesDown, node) > 0;
+    return turnOfNode(state, node).nodeOut == node || std::ranges::count(state.nodesDown, node) > 0;
 }
 
 bool isInService(const RunState& state, const NodeId& node)
@@ -57,7 +84,7 @@ bool isHandingOver(const procedure::Plan& plan, const RunState& state, TimePoint
 
 bool sharesPoll(const RunState& state)
 {
-    return state.phase == RunPhase::Running && !state.live.overlay
+    return state.phase == RunPhase::Running && !state.live.overlay && !state.batch.isOpen
            && (state.stage == Stage::Look || state.stage == Stage::Target)
            && state.stageSince < state.limitFrom;
 }
@@ -75,7 +102,8 @@ std::optional<TimePoint> earlyCheckAt(const procedure::Plan& plan, const RunStat
 {
     const std::optional<TimePoint> stable = stableAt(plan, state);
     if (state.engine < EngineVersion::ChecksEarly || !state.watch.inspects || !stable
-        || state.phase != RunPhase::Running || state.stage != Stage::WaitBack) {
+        || state.batch.isOpen || state.phase != RunPhase::Running
+        || state.stage != Stage::WaitBack) {
         return std::nullopt;
     }
     return *stable - detail::kEarlyCheckLead;

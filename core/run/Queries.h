@@ -13,6 +13,12 @@ inline constexpr Millis kUnplannedSilence = Seconds(10);
 [[nodiscard]] const procedure::PlanStep& stepAt(const procedure::Plan& plan, int index);
 /// Whether the step takes its node away after a gate. False in an outage.
 [[nodiscard]] bool takesAway(const procedure::PlanStep& step);
+/// The run's own turn and the others of its batch, in the order of the plan.
+[[nodiscard]] std::vector<const Turn*> turnsOf(const RunState& state);
+/// The node's turn in the batch, or else the run's own.
+[[nodiscard]] const Turn& turnOfNode(const RunState& state, const NodeId& node);
+/// The `nodeOut` of each turn.
+[[nodiscard]] std::vector<NodeId> nodesHeldInTurns(const RunState& state);
 /// Whether this run has taken the node out, after a gate or in an outage.
 [[nodiscard]] bool isHeld(const RunState& state, const NodeId& node);
 /// Whether the node was ready and took work when it was last observed.

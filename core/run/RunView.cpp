@@ -281,6 +281,15 @@ void closeObligations(RunSummary& view, TimePoint at)
     }
 }
 
+std::vector<NodeId> nodesOutOf(const RunView& view)
+{
+    std::vector<NodeId> nodes = view.othersOut;
+    if (view.nodeOut) {
+        nodes.insert(nodes.begin(), *view.nodeOut);
+    }
+    return nodes;
+}
+
 const StepView* currentStep(const RunView& view)
 {
     const auto number = static_cast<std::size_t>(std::max(view.stepNumber, 0));

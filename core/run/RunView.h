@@ -66,6 +66,7 @@ struct StepView {
     /// Of the current step: when work on it last began. Unset while the run waits for a person or a
     /// window.
     std::optional<TimePoint> busySince{};
+    int batch = 0; ///< as in the plan
     bool operator==(const StepView&) const = default;
 };
 
@@ -263,6 +264,8 @@ struct RunView : RunSummary {
     std::vector<Gap> gaps{};             ///< oldest first
     std::optional<TimePoint> pausedAt{}; ///< the latest time
     bool createsCluster = false;         ///< so there are no users yet
+    /// The nodes of a batch that are out of service as planned, apart from `nodeOut`.
+    std::vector<NodeId> othersOut{};
     bool operator==(const RunView&) const = default;
 };
 /// A run's title without the procedure's title: "Upgrade to 14.2.0".
@@ -275,6 +278,8 @@ struct RunView : RunSummary {
 [[nodiscard]] Text quorumNoticeOf(const RunView& view);
 /// Marks all open obligations as closed, after a person has resolved them by hand.
 void closeObligations(RunSummary& view, TimePoint at);
+/// `nodeOut` and `othersOut`.
+[[nodiscard]] std::vector<NodeId> nodesOutOf(const RunView& view);
 /// Points into the view; nullptr before the start.
 const StepView* currentStep(const RunView& view);
 StepId currentStepId(const RunView& view); ///< empty before the start

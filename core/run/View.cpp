@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/procedure/Batches.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/plan/Notices.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/run/Unserved.h"
+#include "core/run/detail/Batch.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Progress.h"
 #include "core/run/detail/Spans.h"
@@ -74,6 +76,7 @@ Text waitingFor(const Plan& plan, const RunState& state, const PlanStep& step, T
         return Text::join(
             {Text::tr("Checking that %1 can come back").arg(state.watch.asked.value), missing},
             ": ");
+    case Stage::Batch: return Text::tr("Waiting for the other nodes of the batch");
     case Stage::Compare:
     case Stage::Target:
     case Stage::Idle:
@@ -103,6 +106,7 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
     view.kind = step.kind;
     view.expected = step.expected;
     view.span = step.span;
+    view.batch = step.batch;
     view.handsOver = effectsOf(step).handsOver;
     if (const auto* manual = step.act ? std::get_if<act::Manual>(&*step.act) : nullptr) {
         view.instructions = detail::withValues(plan, state, index, manual->instructions);
@@ -151,7 +155,7 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
         }
         view.limitAt = state.phase == RunPhase::Paused || state.stage == Stage::Window
                            ? std::nullopt
-                           : detail::deadlineOf(plan, state);
+                           : detail::deadlineOf(plan, state, state);
         view.busySince = view.limitAt ? std::optional(state.limitFrom) : std::nullopt;
         view.progress = state.live.progress;
         view.isUndecided = isUndecided(state, step);
@@ -162,6 +166,24 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
         }
     }
     return view;
+}
+
+/// Shows the other turns of a batch as the run's own is shown.
+void addOtherTurns(const Plan& plan, const RunState& state, TimePoint now, RunView& view)
+{
+    if (!state.batch.isOpen || isEnded(state.phase)) {
+        return;
+    }
+    RunState each = state;
+    detail::withOtherTurns(each, [&] {
+        StepView& step = view.steps[std::size_t(each.current)];
+        const StepPhase phase = step.phase;
+        step = viewOfStep(plan, each, each.current, now);
+        step.phase = phase;
+        if (each.phase == RunPhase::Paused && each.attention && step.state != StepState::Failed) {
+            step.heldUpBy = each.attention->title;
+        }
+    });
 }
 
 Millis spent(const PlanStep& step, const RunState& state, TimePoint now)
@@ -179,19 +201,21 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
         (state.current > 0 ? now : std::max(now, plan.window.earliestStart.value_or(now))) - start;
     std::vector<NodeId> down = state.nodesDown;
     std::optional<NodeId> out = state.nodeOut;
+    std::vector<NodeId> leaving = nodesHeldInTurns(state);
     const auto point = [&] {
         view.votersForecast.push_back(
-            down.empty()
-                ? procedure::ForecastPoint{at, out ? plan.readyWithout({*out}) : plan.voters, out}
-                : procedure::ForecastPoint{at, plan.readyWithout(down), std::nullopt});
+            down.empty() ? procedure::ForecastPoint{at, plan.readyWithout(leaving), out}
+                         : procedure::ForecastPoint{at, plan.readyWithout(down), std::nullopt});
     };
     point();
+    const int firstLater = state.batch.isOpen ? detail::endOfWork(plan, state.current) + 1 : 0;
     for (int index = std::max(state.current, 0); index < static_cast<int>(plan.steps.size());
          ++index) {
         const PlanStep& step = stepAt(plan, index);
         const StepState stepState = state.steps[static_cast<std::size_t>(index)].state;
         if (stepState == StepState::Done || stepState == StepState::Skipped
-            || stepState == StepState::Failed) {
+            || stepState == StepState::Failed
+            || (index >= firstLater && procedure::runsBesideEarlier(plan, index))) {
             continue;
         }
         const std::size_t downBefore = down.size();
@@ -202,6 +226,7 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
         if (takesAway(step) && out != step.node
             && (step.when == procedure::When::Always || step.round == 1)) {
             out = step.node;
+            leaving = procedure::leavingAt(plan, index);
             point();
         }
         if (step.round == 1 || step.when == procedure::When::Always) {
@@ -209,6 +234,7 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
         }
         if (step.endsSpan() || (step.kind == procedure::StepKind::WaitBack && out == step.node)) {
             out.reset();
+            leaving.clear();
             down.clear();
             point();
         }
@@ -221,11 +247,30 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
     }
 }
 
-/// The node that is out. After the run has ended, it may have come back on its own.
-std::optional<NodeId> stillOut(const RunState& state)
+/// The nodes that are out. After the run has ended, they may have come back on their own.
+std::vector<NodeId> stillOut(const RunState& state)
 {
-    const bool isBack = isEnded(state.phase) && state.nodeOut && isInService(state, *state.nodeOut);
-    return isBack ? std::nullopt : state.nodeOut;
+    std::vector<NodeId> nodes = nodesHeldInTurns(state);
+    std::erase_if(nodes, [&state](const NodeId& node) {
+        return isEnded(state.phase) && isInService(state, node);
+    });
+    return nodes;
+}
+
+void addNodesOut(const RunState& state, RunView& view)
+{
+    std::vector<NodeId> nodes = stillOut(state);
+    std::stable_partition(nodes.begin(), nodes.end(),
+                          [&state](const NodeId& node) { return node == state.nodeOut; });
+    for (const NodeId& node : nodes) {
+        const bool isOverdue = turnOfNode(state, node).isNodeOverdue;
+        if (!view.nodeOut) {
+            view.nodeOut = node;
+            view.isNodeOverdue = isOverdue;
+        } else if (!isOverdue) {
+            view.othersOut.push_back(node);
+        }
+    }
 }
 
 Text leftBehind(const Plan& plan, const RunState& state)
@@ -262,8 +307,8 @@ Text leftBehind(const Plan& plan, const RunState& state)
         }
     }
     const Text notBack = Text::tr("%1 was not confirmed to be back in service");
-    if (stillOut(state)) {
-        parts.append(notBack.arg(state.nodeOut->value));
+    for (const NodeId& node : stillOut(state)) {
+        parts.append(notBack.arg(node.value));
     }
     for (const NodeId& node : state.nodesDown) {
         parts.append(notBack.arg(node.value));
@@ -355,13 +400,32 @@ Text successText(const procedure::Plan& plan, const RunState& state, const RunVi
         .arg(targetsText(plan));
 }
 
+Text positionText(const Plan& plan, const RunState& state)
+{
+    if (state.current < 0) {
+        return {};
+    }
+    const PlanStep& step = stepAt(plan, state.current);
+    Text at =
+        Text::tr("Step %1 of %2: \"%3\" on %4")
+            .arg(state.current + 1, plan.steps.size(), step.title, detail::placeOf(plan, step));
+    if (!state.batch.isOpen) {
+        return at;
+    }
+    for (const Turn& other : state.batch.others) {
+        if (other.phase == RunPhase::Paused && other.attention) {
+            return Text::join({other.attention->title,
+                               Text::tr("The run stops when the rest of the batch has finished"),
+                               at},
+                              ". ");
+        }
+    }
+    return Text::tr("%1, in a batch of %2 nodes").arg(at, state.batch.others.size() + 1);
+}
+
 Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
 {
-    const PlanStep* step = state.current >= 0 ? &stepAt(plan, state.current) : nullptr;
-    const Text at = step == nullptr ? Text()
-                                    : Text::tr("Step %1 of %2: \"%3\" on %4")
-                                          .arg(state.current + 1, plan.steps.size(), step->title,
-                                               detail::placeOf(plan, *step));
+    const Text at = positionText(plan, state);
     const Text phase = displayName(view.phase);
     switch (view.phase) {
     case RunPhase::Ready: return phase;
@@ -385,6 +449,10 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
         }
         return at.isEmpty() ? Text::tr("The run is starting") : at;
     case RunPhase::Pausing:
+        if (state.batch.meetings > 0) {
+            return Text::join(
+                {at, Text::tr("The run will pause when the batch is back in service")}, ". ");
+        }
         if (const std::optional<NodeId> atWork = detail::nodeAtWork(plan, state)) {
             return Text::join(
                 {at, Text::tr("The run will pause when %1 is back in service").arg(atWork->value)},
@@ -486,6 +554,12 @@ void addGuidance(const Plan& plan, const RunState& state, RunView& view)
         }
     }
     view.advice = adviceOf(plan, state);
+    if (view.attention
+        && state.batch.isOpen) { // the other turns have gone on since this one stopped
+        const Attention now = attentionFor(plan, state, view.attention->code, {});
+        view.attention->unharmed = now.unharmed;
+        view.attention->reassures = now.reassures;
+    }
     if (view.attention && view.attention->code == QLatin1String("connection-lost")
         && !view.advice.isEmpty()) {
         view.attention->next = detail::lostConnection(plan, state).advice;
@@ -514,8 +588,8 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.undo = plan.undo;
     addChoices(plan, view);
     addReservations(plan, state, view);
-    view.nodeOut = stillOut(state);
     view.isNodeOverdue = state.isNodeOverdue;
+    addNodesOut(state, view);
     view.obligations = state.obligations;
     view.votersSeen = state.votersSeen;
     view.pausedAt = state.pausedAt;
@@ -529,6 +603,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
         view.steps.push_back(viewOfStep(plan, state, static_cast<int>(view.steps.size()), now));
         view.steps.back().phase = phase;
     }
+    addOtherTurns(plan, state, now, view);
     if (const auto point = std::ranges::find_if(plan.steps, &procedure::PlanStep::pointOfNoReturn);
         point != plan.steps.end()) {
         view.steps[std::size_t(point - plan.steps.begin())].isPointOfNoReturn = true;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/Driver.h"
 
+#include "core/procedure/Batches.h"
 #include "core/run/detail/Progress.h"
 #include "core/run/detail/Spans.h"
 #include "core/simulate/ModelAnswers.h"
@@ -35,6 +36,11 @@ Millis boundOf(const procedure::Plan& plan)
 /// later.
 bool hasBegunWith(const procedure::Plan& plan, int step, const NodeId& node)
 {
+    if (const procedure::BatchSpan batch = procedure::batchAt(plan, step);
+        step > batch.first && run::stepAt(plan, step).node != node
+        && std::ranges::count(batch.nodes, node) > 0) {
+        return true; // its own turn may be at any step
+    }
     while (--step >= 0) {
         if (run::stepAt(plan, step).span == procedure::Span::Outage
             || std::ranges::count(run::detail::disturbedBy(plan, step), node) > 0) {
@@ -201,7 +207,7 @@ void Driver::feed(run::EventBody body)
     if (m_earlyChecks.isBrokenBy(m_state, reaction.effects, m_now)) {
         m_violations.push_back(QStringLiteral("stale-checks"));
     }
-    injectFor(m_state.current);
+    inject();
     if (!m_guards.journalFirst) {
         startEffects(reaction.effects); // injected defect
     }
@@ -318,18 +324,27 @@ void Driver::restart()
     feed(run::event::Resumed{QStringLiteral("simulator")});
 }
 
+void Driver::inject()
+{
+    const procedure::Plan& plan = run::planOf(m_plan, m_state);
+    std::vector<int> steps;
+    for (const run::Turn* turn : run::turnsOf(m_state)) {
+        if (turn->stage == run::Stage::WaitBack) {
+            m_cluster.repair(run::stepAt(plan, turn->current).node, m_now);
+        } else if (turn->stage == run::Stage::WaitReady || turn->stage == run::Stage::Target) {
+            m_cluster.repair({}, m_now);
+        }
+        steps.push_back(turn->current);
+        if (std::ranges::count(m_lastSteps, turn->current) == 0) {
+            injectFor(turn->current);
+        }
+    }
+    m_lastSteps = std::move(steps);
+}
+
 void Driver::injectFor(int step)
 {
     const procedure::Plan& plan = run::planOf(m_plan, m_state);
-    if (m_state.stage == run::Stage::WaitBack) {
-        m_cluster.repair(run::stepAt(plan, step).node, m_now);
-    } else if (m_state.stage == run::Stage::WaitReady || m_state.stage == run::Stage::Target) {
-        m_cluster.repair({}, m_now);
-    }
-    if (step == m_lastStep) {
-        return;
-    }
-    m_lastStep = step;
     if (step == m_scenario.cancelAt) {
         push(m_now + m_scenario.cancelAfter, Work::Cancel);
     }
@@ -447,7 +462,7 @@ TimePoint Driver::newsAt() const
     // While one node is silent, the other nodes' answers go stale.
     const bool isComplete = std::ranges::all_of(m_cluster.nodes(), &ModelNode::answers);
     if ((judges && !isComplete) || !m_looks.isKnownSince(since) || m_scenario.asksAlways
-        || m_scenario.commandsMax > 0) {
+        || m_scenario.commandsMax > 0 || m_state.batch.isOpen) {
         return m_now;
     }
     const TimePoint changes = m_cluster.changesAt(m_now).value_or(m_bound + kPollSlow);
@@ -520,6 +535,7 @@ Outcome Driver::outcome()
     out.records = m_recorded;
     out.events = m_events;
     out.step = m_state.current;
+    out.steps = m_state.steps;
     out.isCutShort = !run::isEnded(m_state.phase) && m_state.phase != run::RunPhase::Paused;
     if (m_scenario.faults.empty() && !out.isCutShort && m_state.phase != run::RunPhase::Succeeded) {
         out.stop = run::viewOf(m_plan, m_state, m_now).sentence;

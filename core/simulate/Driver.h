@@ -43,6 +43,7 @@ struct Outcome {
     int records = 0;
     qint64 events = 0;
     int step = -1; ///< the last one reached
+    std::vector<run::StepProgress> steps;
     bool isCutShort =
         false; ///< by Scenario::eventsMax, or at a manual step that the model cannot do
     Text stop; ///< why the run waits for a person, or has failed
@@ -106,6 +107,7 @@ private:
     void record(const run::detail::Reaction& reaction);
     [[nodiscard]] bool willBeKilled() const;
     void planAhead();
+    void inject();
     void injectFor(int step);
     bool isKilledAt(int record, bool afterEffects);
     void restart();
@@ -144,8 +146,8 @@ private:
     int m_order = 0;
     qint64 m_events = 0;
     int m_life = 0;
-    int m_lastStep = -1;
-    int m_workedOn = -1; ///< the last manual step that the simulated person started
+    std::vector<int> m_lastSteps{-1}; ///< of each turn, after the previous event
+    int m_workedOn = -1;              ///< the last manual step that the simulated person started
     int m_commands = 0;
     bool m_thinking = false;
     bool m_confirming = false;

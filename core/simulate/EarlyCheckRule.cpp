@@ -35,7 +35,7 @@ bool EarlyCheckRule::isBrokenBy(const run::RunState& state, const std::vector<ru
     for (const run::Effect& effect : effects) {
         m_isVoid = m_isVoid || std::holds_alternative<run::effect::Perform>(effect);
         const auto* inspect = std::get_if<run::effect::Inspect>(&effect);
-        if (inspect != nullptr && state.stage == run::Stage::WaitBack) {
+        if (inspect != nullptr && state.stage == run::Stage::WaitBack && !state.batch.isOpen) {
             m_node = inspect->request.node;
             m_askedAt = now;
             m_isVoid = false;

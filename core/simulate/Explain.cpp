@@ -37,6 +37,11 @@ constexpr std::array kConsequences{
             "Text",
             "The run would take a node offline before the previous one is back in service")},
     Consequence{
+        "batch-apart",
+        QT_TRANSLATE_NOOP(
+            "Text",
+            "The run would go on with a node before the rest of its batch is ready for that")},
+    Consequence{
         "leader-early",
         QT_TRANSLATE_NOOP("Text", "The run would take the leader offline before the other nodes")},
     Consequence{"false-success",

@@ -258,6 +258,7 @@ Result<OperationId> ModelCluster::perform(const ActTarget& target, const Act& ac
         ModelRules(*this).checkHandover(begun, m_violations);
     }
     judgeTwice(begun);
+    ModelSteps(*this).judgeBatch(begun);
     ModelSteps(*this).judgeValues(begun);
     if (own != nullptr && !begun.fails) {
         begin(begun, now);

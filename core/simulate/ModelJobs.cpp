@@ -118,10 +118,14 @@ void ModelJobs::lose(const ModelNode& node)
     });
 }
 
-void ModelJobs::allowRerun()
+void ModelJobs::allowRerun(const std::optional<NodeId>& node)
 {
-    if (!m_cluster.m_operations.empty() && m_cluster.m_operations.back().isLost) {
-        m_cluster.m_executed.erase(m_cluster.m_operations.back().intent());
+    const auto& jobs = m_cluster.m_operations;
+    const auto last = std::find_if(jobs.rbegin(), jobs.rend(), [&](const ModelOperation& job) {
+        return !node || job.target.node == node;
+    });
+    if (last != jobs.rend() && last->isLost) {
+        m_cluster.m_executed.erase(last->intent());
     }
 }
 

@@ -18,7 +18,7 @@ public:
     /// The node has lost power.
     void lose(const ModelNode& node);
     /// A person asked for a retry, so a job that was lost may run again.
-    void allowRerun();
+    void allowRerun(const std::optional<NodeId>& node);
 
 private:
     ModelCluster& m_cluster;

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/ModelSteps.h"
 
+#include "core/procedure/Batches.h"
 #include "core/procedure/NodeTargets.h"
+#include "core/run/detail/Spans.h"
 #include "core/simulate/ModelRules.h"
 
 #include <algorithm>
@@ -14,6 +16,12 @@ namespace {
 constexpr Millis kWork = std::chrono::minutes(3);
 /// Time until a node that runs the new version has passed it to its peers.
 constexpr Millis kPassingOn = Seconds(90);
+
+procedure::BatchSpan batchOf(const procedure::Plan& plan, const procedure::PlanStep& step)
+{
+    const auto own = std::ranges::find(plan.steps, step.id, &procedure::PlanStep::id);
+    return procedure::batchAt(plan, int(own - plan.steps.begin()));
+}
 
 } // namespace
 
@@ -47,7 +55,12 @@ void ModelSteps::judgeLeaving(const ModelNode& leaving, const procedure::PlanSte
         !plan.cutsUsersOff
         && (plan.policy.repairs.isEmpty() || plan.purpose == procedure::Purpose::Rollback);
     ModelRules(m_cluster).checkLeaving(leaving, m_cluster.m_violations);
+    const std::vector<NodeId> batch =
+        step != nullptr ? batchOf(plan, *step).nodes : std::vector<NodeId>();
     for (const ModelNode& other : m_cluster.m_nodes) {
+        if (std::ranges::count(batch, other.id) > 0 && !kindOf(plan.kinds, other.id).isVoter) {
+            continue;
+        }
         if (other.id != leaving.id && other.takenByUs && !m_cluster.isBackLongEnough(other, now)) {
             m_cluster.m_violations.push_back(QStringLiteral("two-out"));
         }
@@ -68,6 +81,42 @@ void ModelSteps::judgeLeaving(const ModelNode& leaving, const procedure::PlanSte
     };
     if (!leaving.hasLeft && std::ranges::any_of(m_cluster.m_plan->steps, isStillToLeave)) {
         m_cluster.m_violations.push_back(QStringLiteral("leader-early"));
+    }
+}
+
+/// No node of a batch is disturbed if another cannot come back, and none goes beyond a `together`
+/// step that another has yet to finish.
+void ModelSteps::judgeBatch(const ModelOperation& job)
+{
+    if (job.step == nullptr || job.step->batch == 0 || job.step->closesObligation) {
+        return;
+    }
+    const procedure::Plan& plan = *m_cluster.m_plan;
+    const procedure::BatchSpan batch = batchOf(plan, *job.step);
+    const int own = int(job.step - plan.steps.data());
+    const auto cannotStart = [this](const NodeId& node) {
+        return m_cluster.node(node)->cannotStart;
+    };
+    if (!run::detail::disturbedBy(plan, own).empty()
+        && std::ranges::any_of(batch.nodes, cannotStart)) {
+        m_cluster.m_violations.push_back(QStringLiteral("cannot-return"));
+    }
+    bool isBeyond = false;
+    bool isUnfinished = false;
+    for (int index = batch.first; index <= batch.last; ++index) {
+        const procedure::PlanStep& step = plan.steps[std::size_t(index)];
+        if (!step.isTogether) {
+            continue;
+        }
+        isBeyond = isBeyond || (step.node == job.step->node && index < own);
+        isUnfinished =
+            isUnfinished
+            || std::ranges::none_of(m_cluster.m_operations, [&step](const ModelOperation& each) {
+                   return each.step == &step && each.state != OperationStatus::State::Running;
+               });
+    }
+    if (isBeyond && isUnfinished && takesVoterAway(job.act)) {
+        m_cluster.m_violations.push_back(QStringLiteral("batch-apart"));
     }
 }
 

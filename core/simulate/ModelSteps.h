@@ -17,6 +17,7 @@ public:
     void doByHand(const procedure::PlanStep& step, TimePoint now);
     /// `step` is null for the acts of a platform without a definition.
     void judgeLeaving(const ModelNode& leaving, const procedure::PlanStep* step, TimePoint now);
+    void judgeBatch(const ModelOperation& job);
     void judgeValues(const ModelOperation& job);
     void settle(const procedure::PlanStep& step, TimePoint now);
     void spreadFrom(ModelNode& first, TimePoint now);

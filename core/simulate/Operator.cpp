@@ -53,7 +53,8 @@ void Operator::giveCommand()
     const run::CommandOffer& chosen = offers[m_driver.m_random() % offers.size()];
     m_driver.trace(QStringLiteral("a person says: %1").arg(run::toString(chosen.command)));
     if (chosen.command == run::RunCommand::RetryStep) {
-        ModelJobs(m_driver.m_cluster).allowRerun();
+        ModelJobs(m_driver.m_cluster)
+            .allowRerun(m_state.batch.isOpen ? std::optional(m_state.batchNode) : std::nullopt);
     }
     give(chosen.command);
 }

@@ -238,6 +238,9 @@ private:
                    || (id == word("odd-voters") && !countsVoters(m_definition.rules));
         });
         put(m_root, "checks", checks);
+        if (usesBatches()) {
+            m_root = yaml::overlaid(m_root, placed(standard("batches"), m_own));
+        }
         overlay(word("all"));
         if (m_base.startsWith(word("rollback"))) {
             followUpgrade();
@@ -268,6 +271,13 @@ private:
         if (m_name != m_base) {
             overlay(m_name);
         }
+    }
+
+    [[nodiscard]] bool usesBatches() const
+    {
+        return (m_base == word("upgrade") || m_base == word("patch-os"))
+               && std::ranges::any_of(m_definition.kinds,
+                                      [](const auto& kind) { return kind.second.goesInBatches; });
     }
 
     [[nodiscard]] bool hasTemplate() const { return isSet(at(m_root, "template")); }
@@ -319,6 +329,9 @@ private:
                         : m_base == word("start")) {
             return std::nullopt;
         }
+        if (isSet(at(step, "together")) && !usesBatches()) {
+            return std::nullopt;
+        }
         if (!slot.isEmpty()) {
             const auto command = m_definition.actions.find(actionName(slot));
             if (command == m_definition.actions.end()) {
@@ -359,6 +372,9 @@ private:
             put(body.value, "steps", steps);
             if (body.key == word("each") || body.key == word("on-nodes")) {
                 put(body.value, "kinds", at(m_root, "kinds"));
+            }
+            if (body.key == word("each") && usesBatches()) {
+                put(body.value, "batch", word("$batch"));
             }
             if (!steps.items.empty()) {
                 blocks.items.push_back(std::move(block));

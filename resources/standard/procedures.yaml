@@ -16,7 +16,8 @@ all:
         download-updates: download-updates, patch-os: patch-os, reboot: reboot, rejoin: rejoin, resume: resume, finish: finish,
         secure-version: secure-version, download-version: download-version, roll-back: roll-back, start-stopped: start-stopped,
         prepare-certificates: prepare-certificates, trust-new-ca: trust-new-ca, replace-certificates: replace-certificates,
-        verify-certificates: verify-certificates, discard-keys: discard-keys, name-member: name-member, leads: leads}
+        verify-certificates: verify-certificates, discard-keys: discard-keys, name-member: name-member, leads: leads,
+        cordon-batch: cordon-batch}
 
 procedures:
   upgrade:
@@ -176,6 +177,11 @@ procedures:
             - {do: wait-back, title: Wait until the node is healthy, expected: 10 s, limit: 10 min}
             - {do: run, action: verify-certificates, title: Check that the new certificates are served, expected: 2 s, limit: 2 min}
 
+# Of an upgrade and a patch, if a kind of host goes in batches.
+batches:
+  parameters:
+    - {id: batch, type: text, title: "Workers at once, as a number or a percentage", default: "1", example: 10%}
+
 # Of an upgrade that has a rollback.
 undo: A rollback reinstalls the former version and its configuration. It does not revert changes to the data.
 
@@ -202,6 +208,7 @@ steps:
         - {for: [upgrade, restart, patch-os], do: run, action: prepare, title: Prepare the node, expected: 5 s, limit: 15 min}
         - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
         - {do: gate, title: Check that the node can go offline, expected: 2 s, limit: 2 min}
+        - {do: run, action: cordon-batch, together: true, opens: drained, title: Cordon the node, expected: 2 s, limit: 10 min}
         - {do: run, action: hand-over, when: leader, title: Hand over to another node, expected: 5 s, limit: 10 min}
         - {do: run, action: drain, opens: drained, title: Drain the node, expected: 2 s, limit: 10 min}
         - {for: [upgrade], required: true, do: run, action: install, when: not-on-target, title: Install the package, expected: 10 s, limit: 15 min}

@@ -4,6 +4,7 @@ quorate_test(NAME sim_run IN simulation_tests LABEL sim PLACES 2 TIMEOUT 1500
     ../unit/procedure/OutageSamples.cpp
     ../unit/run/RunPlans.cpp
     AdmissionTest.cpp
+    BatchTest.cpp
     KindsTest.cpp
     MaintenanceTest.cpp
     MutationTest.cpp
@@ -14,4 +15,4 @@ quorate_test(NAME sim_run IN simulation_tests LABEL sim PLACES 2 TIMEOUT 1500
     SystemsTest.cpp
     TakeOverTest.cpp
   LINKS quorate::simulate quorate::system)
-quorate_rare_cases(sim_run Systems.*EverySingleFault Repairs.*EverySingleFault Admission.*AtEverySize TakeOvers.*AtEveryRecord)
+quorate_rare_cases(sim_run Systems.*EverySingleFault Repairs.*EverySingleFault Batches.*AtLength Admission.*AtEverySize TakeOvers.*AtEveryRecord)

@@ -176,7 +176,8 @@ enum class Down { None, One, All };
 
 Result<procedure::Plan> planOfSystem(const systems::Definition& system,
                                      const procedure::Procedure& each, std::optional<int> nodes,
-                                     Down down = Down::None, const OnPlanned& onPlanned = {})
+                                     Down down = Down::None, const OnPlanned& onPlanned = {},
+                                     const Variables& chosen = {})
 {
     const procedure::Requirements& needs = each.requirements;
     const int usual = usualSizeOf(system.rules);
@@ -195,6 +196,7 @@ Result<procedure::Plan> planOfSystem(const systems::Definition& system,
         }
     }
     procedure::PlanOptions options;
+    options.parameters = chosen;
     options.backupFolder = QStringLiteral("backups");
     options.variables = required(systems::settingVariables(system, {}));
     for (const systems::Setting& setting : system.settings) {
@@ -248,6 +250,27 @@ Result<procedure::Plan> planOfSystem(const systems::Definition& system,
 }
 
 } // namespace
+
+std::vector<procedure::Plan> batchPlans(int workers, const QString& batch,
+                                        const OnPlanned& onPlanned)
+{
+    constexpr int kControlPlanes = 3;
+    const auto folders = systems::definitionFolders(QStringLiteral(":/no-home"));
+    const auto system = required(systems::readDefinition(folders.at(QStringLiteral("kubeadm"))));
+    std::vector<procedure::Plan> plans;
+    for (const Result<procedure::Procedure>& read : systems::readProcedures(*system)) {
+        procedure::Procedure each = required(read);
+        each.requirements.nodesMax = kControlPlanes + workers;
+        if (std::ranges::count(each.parameters, QStringLiteral("batch"),
+                               &procedure::ParameterSpec::id)
+            > 0) {
+            plans.push_back(
+                required(planOfSystem(*system, each, kControlPlanes + workers, Down::None,
+                                      onPlanned, {{QStringLiteral("batch"), batch}})));
+        }
+    }
+    return plans;
+}
 
 std::vector<procedure::Plan> systemPlansFor(std::optional<int> nodes, const OnPlanned& onPlanned)
 {

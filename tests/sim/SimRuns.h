@@ -24,6 +24,10 @@ using OnPlanned = std::function<void(const procedure::Plan&, const procedure::Pr
 std::vector<procedure::Plan> systemPlansFor(std::optional<int> nodes,
                                             const OnPlanned& onPlanned = {});
 
+/// kubeadm's upgrade and patch, with three control planes and this value of `batch`.
+std::vector<procedure::Plan> batchPlans(int workers, const QString& batch,
+                                        const OnPlanned& onPlanned = {});
+
 /// A shipped rollback with one node down, or a restore or recovery with all nodes down.
 procedure::Plan repairPlan(const QString& system, const QString& id);
 

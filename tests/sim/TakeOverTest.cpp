@@ -2,6 +2,7 @@
 // Two coordinators on one model cluster. The epoch's majority is tested on hosts, not here.
 #include "core/domain/RunRecord.h"
 #include "core/run/Checkpoint.h"
+#include "core/run/Queries.h"
 #include "tests/sim/SimRuns.h"
 #include "tests/support/Test.h"
 
@@ -65,8 +66,9 @@ private:
         m_first.start();
         run::RunState published = m_first.m_state;
         while (m_first.m_recorded < m_script.silentAt && advance(m_first)) {
-            if (m_first.m_state.stage == run::Stage::Sent
-                || m_first.m_state.stage == run::Stage::Ask) {
+            if (std::ranges::any_of(run::turnsOf(m_first.m_state), [](const run::Turn* turn) {
+                    return turn->stage == run::Stage::Sent || turn->stage == run::Stage::Ask;
+                })) {
                 published = m_first.m_state;
             }
         }
@@ -83,8 +85,9 @@ private:
             m_first.m_refusal = makeError(ErrorKind::Conflict, kTakenOver, {});
             m_first.m_refusal->requestId = m_second.m_state.id.value;
         }
-        std::erase_if(m_second.m_scenario.faults,
-                      [this](const Fault& fault) { return fault.step <= m_first.m_lastStep; });
+        std::erase_if(m_second.m_scenario.faults, [this](const Fault& fault) {
+            return fault.step <= m_first.m_lastSteps.back();
+        });
         m_first.m_scenario.faults.clear();
         m_second.m_workedOn =
             m_first.m_workedOn; // colleagues tell each other what they did by hand
@@ -146,10 +149,11 @@ std::string traceOfBoth(const procedure::Plan& plan, Script script)
 }
 
 /// At each record: once undisturbed, once with a cancel and once with a fault.
-void expectSafeTakeOvers(int recordsMax)
+void expectSafeTakeOvers(int recordsMax,
+                         const std::vector<procedure::Plan>& plans = test::systemPlans())
 {
     int count = 0;
-    for (const procedure::Plan& plan : test::systemPlans()) {
+    for (const procedure::Plan& plan : plans) {
         const Outcome plain = Driver(plan, test::kAll, {}).run();
         const std::vector<Scenario> faults = singleFaults(plan, 1, 0);
         std::mt19937_64 random(plan.steps.size());
@@ -179,12 +183,21 @@ void expectSafeTakeOvers(int recordsMax)
             }
         }
     }
-    EXPECT_GT(count, std::ssize(test::systemPlans()));
+    EXPECT_GT(count, std::ssize(plans));
     std::cout << count << " take-overs\n";
 }
 
 TEST(TakeOvers, NothingRunsTwiceAndNoRuleIsBroken) { expectSafeTakeOvers(4); }
 TEST(TakeOvers, TheSameAtEveryRecord) { expectSafeTakeOvers(std::numeric_limits<int>::max()); }
+
+TEST(TakeOvers, ABatchIsTakenOverWithAllItsTurns)
+{
+    expectSafeTakeOvers(12, test::batchPlans(4, QStringLiteral("3")));
+}
+TEST(TakeOvers, TheSameForABatchAtEveryRecord)
+{
+    expectSafeTakeOvers(std::numeric_limits<int>::max(), test::batchPlans(4, QStringLiteral("3")));
+}
 
 TEST(TakeOvers, WithoutTheEpochTheFirstUpgradesOnAfterTheSecondHasCancelled)
 {

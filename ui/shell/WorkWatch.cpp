@@ -48,8 +48,8 @@ QStringList nodesOut(const service::RunService& runs)
 {
     QStringList names;
     for (const auto& view : ownRuns(runs, isHalfDone)) {
-        if (view->nodeOut) {
-            names.append(view->nodeOut->value);
+        for (const NodeId& node : run::nodesOutOf(*view)) {
+            names.append(node.value);
         }
     }
     return names;

@@ -61,7 +61,34 @@ void printInspection(const run::RunView& view, const run::InspectionView& seen)
 void JobLog::print(const run::RunView& view)
 {
     printInspections(view);
+    printBatch(view);
     printSteps(view);
+}
+
+/// The steps of a batch end in any order. Their output is printed whole, so that it is not mixed.
+void JobLog::printBatch(const run::RunView& view)
+{
+    const bool isFirstView = !m_next;
+    for (const run::StepView& step : view.steps) {
+        const bool isOver = step.endedAt || step.state == run::StepState::Failed;
+        if (step.batch == 0 || (!isOver && step.heldUpBy.isEmpty())) {
+            continue;
+        }
+        const QString status = run::toString(step.state) + QString::number(step.attempts)
+                               + withoutNumbers(step.heldUpBy.english());
+        if (status == std::exchange(m_batch[step.id], status) || (isFirstView && step.endedAt)) {
+            continue;
+        }
+        if (m_isVerbose || !step.endedAt
+            || (step.kind != procedure::StepKind::Checks && !isRoutineStep(step))) {
+            ctl::print(stepText(view, step, isOver ? step.result : step.heldUpBy));
+        }
+        if (isOver) {
+            m_output.clear();
+            printOutput(step);
+            m_output.clear();
+        }
+    }
 }
 
 void JobLog::printInspections(const run::RunView& view)
@@ -87,6 +114,9 @@ void JobLog::printSteps(const run::RunView& view)
         std::min(m_next.value_or(current), view.steps[current].endedAt ? current + 1 : current);
     for (; *m_next <= current; ++*m_next) {
         const run::StepView& step = view.steps[*m_next];
+        if (step.batch != 0) {
+            continue;
+        }
         const auto printLine = [&](const Text& detail) {
             ctl::print(stepText(view, step, detail));
         };
@@ -114,7 +144,8 @@ void JobLog::printSteps(const run::RunView& view)
     }
     // Between steps, only the sentence says what the run is waiting for.
     if (const QString status = withoutNumbers(view.sentence.english());
-        view.phase == run::RunPhase::Running && status != std::exchange(m_status, status)) {
+        view.phase == run::RunPhase::Running && view.steps[current].batch == 0
+        && status != std::exchange(m_status, status)) {
         ctl::print(view.sentence);
     }
 }

@@ -20,6 +20,7 @@ public:
 
 private:
     void printSteps(const run::RunView& view);
+    void printBatch(const run::RunView& view);
     void printInspections(const run::RunView& view);
     void printOutput(const run::StepView& step);
 
@@ -29,6 +30,7 @@ private:
     Text m_lastCheck;                  ///< the result of the last cluster check
     QString m_status;                  ///< of that step, as last printed
     QString m_output;                  ///< of that step, as far as it is printed
+    std::map<StepId, QString> m_batch; ///< the status of each step of a batch, as last printed
     std::optional<std::vector<run::InspectionView>> m_inspections; ///< at the last call
 };
 

@@ -188,7 +188,9 @@ std::vector<CheckResult> runChecks(const std::vector<CheckSpec>& specs,
                     Text::tr("This version of Quorate does not support the check \"%1\"")
                         .arg(spec.id))};
         for (const detail::Finding& finding : findings) {
-            out.push_back(resultOf(in, finding));
+            if (std::ranges::count(context.beside, finding.node) == 0) {
+                out.push_back(resultOf(in, finding));
+            }
         }
     }
     return out;

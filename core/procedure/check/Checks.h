@@ -50,6 +50,7 @@ struct CheckContext {
     Version targetVersion;
     quorum::Policy policy;
     std::vector<NodeId> behindInRevision{}; ///< these need the package, whatever they report
+    std::vector<NodeId> beside{}; ///< the rest of `nextNode`'s batch, which has checks of its own
 };
 
 /// The check ids in the catalogue, and the integer parameters that a procedure may pass to a check.

@@ -10,9 +10,10 @@ struct InspectionRequest {
     enum class Moment : std::uint8_t { Before, After };
     NodeId node{};
     Moment moment = Moment::Before;
-    std::vector<Act> acts{}; ///< still to be done on the node, or just done
-    Variables variables{};   ///< the package and the target version, if any
-    QString only{};          ///< the ID of the one check to run; empty: all that are due
+    std::vector<Act> acts{};     ///< still to be done on the node, or just done
+    Variables variables{};       ///< the package and the target version, if any
+    QString only{};              ///< the ID of the one check to run; empty: all that are due
+    std::vector<NodeId> batch{}; ///< the nodes that leave together, this one included; or empty
     bool operator==(const InspectionRequest&) const = default;
 };
 

@@ -26,6 +26,7 @@ struct Place {
     int depth = 0;
     bool inOutage = false;
     bool inSpread = false;
+    bool inBatches = false;
 };
 
 class StepReader {
@@ -255,6 +256,14 @@ void StepReader::refuseMisplaced(yaml::MapReader& in, const StepTemplate& step, 
     if (effectsOf(step).takesAway && !place.inEach && !place.inOutage && !place.inSpread) {
         in.reject(word("do"), Text::tr("takes a voter offline, so it must be in an each block"));
     }
+    if (step.isTogether && !place.inBatches) {
+        in.reject(word("together"), Text::tr("allowed only in an each block that has \"batch\""));
+    }
+    if (place.inBatches && (step.kind == StepKind::Manual || step.kind == StepKind::WaitAllReady)) {
+        in.reject(
+            word("do"),
+            Text::tr("cannot be done for several nodes at once; remove \"batch\" from the block"));
+    }
     if (step.warnAfter >= step.limit && step.warnAfter.count() > 0) {
         in.reject(word("warn-after"), Text::tr("must be shorter than \"limit\""));
     }
@@ -282,6 +291,7 @@ StepTemplate StepReader::step(const yaml::Node& item, const Place& place)
     step.limit = in.duration(word("limit"));
     step.retry = retry(in);
     step.pointOfNoReturn = in.flagOr(word("point-of-no-return"), false);
+    step.isTogether = in.flagOr(word("together"), false);
     m_guided.add(in, step);
     refuseMisplaced(in, step, place);
     if (!m_report.error) { // the order cannot be judged after an invalid step
@@ -403,6 +413,11 @@ Block StepReader::block(const yaml::Node& item, const Place& place)
         body.choiceOr(word("order"), {word("leader-last")}, word("leader-last"));
         body.integerOr(word("parallel"), 1, 1, 1);
         out.nodes = nodeChoice(body);
+        out.nodes.batch = nodeParameter(body, word("batch"));
+        inner.inBatches = !out.nodes.batch.isEmpty();
+        if (inner.inBatches && !out.nodes.role.isEmpty()) {
+            body.reject(word("batch"), Text::tr("cannot be combined with \"role\"; use \"kinds\""));
+        }
     } else if (out.kind == BlockKind::Repeat) {
         out.timesMax = int(body.integer(word("times-max"), 1, kTimesMax));
     } else if (out.kind == BlockKind::OnNodes) {

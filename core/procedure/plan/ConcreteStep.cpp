@@ -2,6 +2,7 @@
 #include "core/procedure/plan/ConcreteStep.h"
 
 #include "core/domain/HostName.h"
+#include "core/procedure/Batches.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/StepEffects.h"
@@ -32,7 +33,8 @@ public:
         const std::optional<NodeId>& node = m_place.node;
         const ParameterValues& values = m_input.parameters;
         const bool isLeftOut =
-            (!from.onlyWith.isEmpty() && !isGiven(values, from.onlyWith))
+            (from.isTogether && m_place.batch == 0)
+            || (!from.onlyWith.isEmpty() && !isGiven(values, from.onlyWith))
             || (!from.onlyWithout.isEmpty() && isGiven(values, from.onlyWithout))
             || (node && std::ranges::count(m_plan.order, *node) == 0 && takesUpdates(from.act));
         if (m_plan.steps.size() > kPlanStepsMax || isLeftOut) {
@@ -159,6 +161,8 @@ private:
                         ? When::Always
                         : from.when;
         step.round = m_place.round;
+        step.batch = m_place.batch;
+        step.isTogether = from.isTogether;
         step.expected = m_scale.expected(from.expected);
         step.warnAfter = m_scale.warnAfter(from.warnAfter);
         step.limit = m_scale.limit(from.limit);
@@ -271,6 +275,9 @@ private:
             all[variableName(id)] = value;
         }
         all[QStringLiteral("node")] = node.value_or(NodeId{}).value;
+        if (m_place.batch != 0) {
+            all[kBatchNodes] = m_place.batchNames;
+        }
         all.try_emplace(QStringLiteral("first_node"), firstNode().value);
         all.try_emplace(QStringLiteral("target_version"), targetText(node));
         if (node && changesOnlyRevision(m_plan, *node)) {

@@ -11,6 +11,8 @@ struct StepPlace {
     int round = 1;
     Span span = Span::None;
     bool isPerNode = false; ///< in `each` or `on-nodes`
+    int batch = 0;
+    QString batchNames{};
 };
 
 /// Fills in the template, and appends it to the plan with its proof and its cleanup tasks, unless

@@ -57,6 +57,7 @@ void appendDuties(Plan& plan, const Duties& duties, DutySlot slot, const PlanSte
         step.limit = kDutyLimit + Seconds(duty.command.checkSeconds);
         step.span = beside.span;
         step.group = beside.group;
+        step.batch = beside.batch;
         linkCleanup(plan, step, duty, duties);
         plan.steps.push_back(step);
     }

@@ -52,6 +52,7 @@ struct HookWriter {
             step.limit = kHookStepLimit;
             step.span = beside.span == Span::None ? Span::None : Span::Nodes;
             step.group = beside.group;
+            step.batch = beside.batch;
             step.phase = beside.phase;
             if (hasTask) {
                 (moment == kBeforeNode ? step.opensObligation : step.closesObligation) = task;

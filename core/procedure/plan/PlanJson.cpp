@@ -96,6 +96,9 @@ QJsonObject toJson(const PlanStep& step)
     if (step.node) {
         out[word("node")] = step.node->value;
     }
+    if (step.batch != 0) {
+        out[word("batch")] = step.batch;
+    }
     if (step.act) {
         out[word("act")] = quorate::toJson(*step.act);
     }

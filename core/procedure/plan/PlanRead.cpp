@@ -60,7 +60,7 @@ const QStringList& step()
         "local-data-too grace drain-limit when round phase waits-for expected warn-after limit "
         "retry takes-voter-away repeatable point-of-no-return opens closes "
         "block link look-for installs restarts is-proof capture pattern only-if if-fact "
-        "unless-fact uses group "
+        "unless-fact uses group batch together "
         "action variables run request check check-request check-timeout backup traits cluster "
         "host run-script check-script");
     return list;
@@ -461,6 +461,8 @@ private:
         constexpr qint64 kRoundsMax = 10;
         step.round = int(in.integerOr(word("round"), 1, 1, kRoundsMax));
         step.group = int(in.integerOr(word("group"), 0, 0, std::numeric_limits<int>::max()));
+        step.batch = int(in.integerOr(word("batch"), 0, 0, std::numeric_limits<int>::max()));
+        step.isTogether = in.flagOr(word("together"), false);
         step.phase = in.textOr(word("phase"), {});
         step.waitsFor = in.textOr(word("waits-for"), {});
         step.expected = in.durationOr(word("expected"), Millis(0));

@@ -451,6 +451,10 @@ void writeStep(Writer& out, const PlanStep& step)
     if (step.group != 0) {
         out.number("group", step.group);
     }
+    if (step.batch != 0) {
+        out.number("batch", step.batch);
+    }
+    out.flagUnless("together", step.isTogether, false);
     if (step.round != 1) {
         out.number("round", step.round);
     }

@@ -3,6 +3,7 @@
 
 #include "core/domain/PackageVersion.h"
 #include "core/procedure/NodeTargets.h"
+#include "core/procedure/plan/Batching.h"
 #include "core/procedure/plan/PlanFields.h"
 #include "core/procedure/plan/PlannerJudge.h"
 #include "core/procedure/plan/Revisions.h"
@@ -148,7 +149,8 @@ bool isWellFormed(const Plan& plan, const ClusterSnapshot& snapshot)
             return false;
         }
     }
-    return (plan.targetPackage.isEmpty() || isPackageVersion(plan.targetPackage))
+    return detail::hasSoundBatches(plan)
+           && (plan.targetPackage.isEmpty() || isPackageVersion(plan.targetPackage))
            && !plan.order.empty() && std::ranges::all_of(plan.order, isPlanned)
            && std::ranges::all_of(
                plan.sourceVersions,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/plan/Unroll.h"
 
+#include "core/procedure/Batches.h"
+#include "core/procedure/plan/Batching.h"
 #include "core/procedure/plan/ConcreteStep.h"
 #include "core/procedure/plan/Duties.h"
 #include "core/procedure/plan/HookSteps.h"
@@ -95,12 +97,13 @@ private:
         }
     }
 
-    std::vector<NodeId> noted(const Result<std::vector<NodeId>>& nodes)
+    template <typename Nodes>
+    Nodes noted(const Result<Nodes>& nodes)
     {
         if (!nodes && !m_error) {
             m_error = nodes.error();
         }
-        return nodes.value_or(std::vector<NodeId>());
+        return nodes.value_or(Nodes());
     }
 
     void within(Span span, const Block& block, const std::optional<NodeId>& node)
@@ -110,13 +113,30 @@ private:
         m_span = outer;
     }
 
+    void turns(const Block& block, const std::vector<NodeId>& nodes)
+    {
+        if (nodes.size() > 1) {
+            m_batch = ++m_batches;
+            m_batchNames = batchNames(nodes, [this](const NodeId& node) {
+                return m_input.hosts.contains(node) ? m_input.hosts.at(node).variables
+                                                    : Variables();
+            });
+        }
+        for (const NodeId& node : nodes) {
+            inside(block, node, 1);
+        }
+        m_batch = 0;
+        m_batchNames.clear();
+    }
+
     void eachNode(const Block& block)
     {
         const std::size_t first = m_plan.steps.size();
         m_inEach = true;
         if (!followsRecord(block, m_span)) {
-            for (const NodeId& node : noted(nodesOfEach(block, m_plan, m_input.snapshot))) {
-                inside(block, node, 1);
+            const auto nodes = noted(nodesOfEach(block, m_plan, m_input.snapshot));
+            for (const auto& round : noted(inBatches(nodes, block, m_plan, m_procedure, m_input))) {
+                turns(block, round);
             }
         }
         m_inEach = false;
@@ -193,7 +213,12 @@ private:
     {
         for (const StepTemplate& step : block.steps) {
             addStep(m_plan, m_procedure, m_input, step,
-                    {.node = node, .round = round, .span = m_span, .isPerNode = m_inEach});
+                    {.node = node,
+                     .round = round,
+                     .span = m_span,
+                     .isPerNode = m_inEach,
+                     .batch = m_batch,
+                     .batchNames = m_batchNames});
         }
         for (const Block& inner : block.blocks) {
             this->block(inner, node, round);
@@ -205,6 +230,9 @@ private:
     const UnrollInput& m_input;
     bool m_inEach = false; ///< or in `on-nodes`
     int m_groups = 0;
+    int m_batches = 0;
+    int m_batch = 0; ///< the one that is being added
+    QString m_batchNames;
     Span m_span = Span::None;
     std::optional<Error> m_error;
 };

@@ -101,11 +101,11 @@ bool patchesHost(const PlanStep& step)
 
 bool mayBeHalfInstalled(const Plan& plan, const RunState& state, const NodeId& node)
 {
-    for (int index = 0; index <= state.current; ++index) {
+    for (int index = lastStepReached(state); index >= 0; --index) {
         const PlanStep& step = stepAt(plan, index);
-        const bool patches = state.engine >= EngineVersion::ChecksEarly && patchesHost(step);
-        if (step.node == node && progressAt(state, index).state == StepState::Failed
-            && (effectsOf(step).changesSoftware() || patches)) {
+        if (progressAt(state, index).state == StepState::Failed && step.node == node
+            && (effectsOf(step).changesSoftware()
+                || (state.engine >= EngineVersion::ChecksEarly && patchesHost(step)))) {
             return true;
         }
     }
@@ -136,7 +136,7 @@ bool hasFailedWork(const Plan& plan, const RunState& state, const NodeId& node)
         const PlanStep& step = stepAt(plan, index);
         // A failed drain or stop has broken nothing, and a cleanup step may be retried.
         return hasStepFailed(progressAt(state, index))
-               && (index != state.current || !step.closesObligation)
+               && (index != turnOfNode(state, node).current || !step.closesObligation)
                && (effectsOf(step).changesSoftware() || returnsToService(plan, step)
                    || (step.takesVoterAway && !step.opensObligation));
     });

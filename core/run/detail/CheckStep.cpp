@@ -3,6 +3,7 @@
 
 #include "core/procedure/check/Checks.h"
 #include "core/run/HostChecks.h"
+#include "core/run/detail/Batch.h"
 #include "core/run/detail/Timing.h"
 #include "core/run/detail/Waits.h"
 
@@ -101,6 +102,7 @@ void judgeChecks(Flow& flow)
     procedure::CheckContext context;
     context.now = flow.now();
     context.nextNode = flow.step().node;
+    context.beside = nodesBeside(state);
     context.doneNodes = doneNodes(plan, state);
     context.targetVersion = plan.targetVersion;
     context.policy = flow.policy();

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Commands.h"
 
+#include "core/procedure/Batches.h"
 #include "core/run/HostChecks.h"
+#include "core/run/detail/Batch.h"
 #include "core/run/detail/Cancelling.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Order.h"
@@ -108,6 +110,7 @@ bool Commands::takeUp()
         m_state.pausedBefore = false;
     }
     m_state.phase = RunPhase::Resuming;
+    suspendBatch(m_state);
     const bool midway = m_state.stage == Stage::Lease || m_state.stage == Stage::LookAll;
     m_flow.takeLease(midway ? m_state.stageBefore : m_state.stage, true);
     return true;
@@ -132,7 +135,8 @@ bool Commands::giveWay(const Error& refusal)
     if (refusal.requestId.isEmpty()) { // discarded, so nobody inherits the cleanup
         endNow(false);
     } else {
-        leaveToSuccessor(m_flow, refusal.requestId);
+        withEveryTurn(m_state, [&] { leaveToSuccessor(m_flow, refusal.requestId); });
+        m_state.batch = {};
         m_state.lease = LeaseState::None;
         m_flow.finish(RunPhase::TakenOver);
         std::erase_if(m_state.obligations, std::mem_fn(&ObligationView::isOpen));
@@ -271,11 +275,9 @@ void Commands::noteFailure()
     }
 }
 
-void Commands::endNow(bool isReplaced)
+void Commands::abandonTurn()
 {
     noteFailure();
-    m_state.problem = m_state.problem || isReplaced;
-    m_state.live.overlay.reset();
     m_state.attention.reset();
     if (m_state.current >= 0 && !m_flow.progress().endedAt) {
         const StepProgress last = m_flow.progress();
@@ -288,6 +290,13 @@ void Commands::endNow(bool isReplaced)
             m_flow.finishStep(StepState::Skipped, Text::tr("The run was cancelled"));
         }
     }
+}
+
+void Commands::endNow(bool isReplaced)
+{
+    withEveryTurn(m_state, [this] { abandonTurn(); });
+    m_state.problem = m_state.problem || isReplaced;
+    m_state.live.overlay.reset();
     m_state.lease = LeaseState::Held; // a request for it may be in flight; only our own is released
     m_flow.finish(m_state.problem ? RunPhase::Failed : RunPhase::Cancelled);
 }
@@ -318,6 +327,7 @@ void Commands::cancelCommanded()
             m_flow.finishStep(StepState::Failed,
                               hasFailed ? m_flow.progress().result : m_state.attention->title);
         }
+        withOtherTurns(m_state, [this] { abandonTurn(); });
         m_flow.finish(m_state.problem
                           ? RunPhase::Failed
                           : RunPhase::Cancelled); // second cancel: leave things as they are
@@ -375,6 +385,7 @@ void Commands::cancelAtWork()
             m_flow.dropStep();
         }
         return;
+    case Stage::Batch:
     case Stage::Window: m_flow.dropStep(); return;
     case Stage::Value: m_flow.reenter(Stage::Value); return;
     case Stage::Sent:
@@ -387,7 +398,8 @@ void Commands::skipCommanded(const QString& by)
 {
     m_state.phase = m_state.returnTo;
     if (m_state.attention && m_state.attention->code == QLatin1String("window-closed")) {
-        m_state.windowWaivedUntil = endOfWork(m_plan, m_state.current);
+        m_state.windowWaivedUntil = std::max(endOfWork(m_plan, m_state.current),
+                                             procedure::batchAt(m_plan, m_state.current).last);
         m_flow.reenter(Stage::Look);
         return;
     }

@@ -24,6 +24,7 @@ private:
     void cancelCommanded();
     void cancelAtWork();
     void noteFailure();
+    void abandonTurn();
     void endNow(bool isReplaced);
     void confirmCommanded(const event::Commanded& commanded);
     void skipCommanded(const QString& by);

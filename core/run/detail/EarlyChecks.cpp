@@ -69,7 +69,7 @@ void checkNextHostEarly(Flow& flow)
     const NodeSelf* self = lastReportOf(state, node);
     const auto host = state.watch.hosts.find(node);
     const bool isCleared = host != state.watch.hosts.end() && host->second.clearedAt >= 0;
-    if (self == nullptr || isCleared || step.node == flow.step().node
+    if (self == nullptr || isCleared || step.node == flow.step().node || step.batch != 0
         || step.span != procedure::Span::None || effectsOf(step).reboots
         || disturbedBy(plan, next) != std::vector{node}) {
         return;

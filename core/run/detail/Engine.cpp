@@ -6,6 +6,7 @@
 #include "core/domain/RunRecord.h"
 #include "core/run/Checkpoint.h"
 #include "core/run/HostChecks.h"
+#include "core/run/detail/Batch.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Commands.h"
 #include "core/run/detail/EarlyChecks.h"
@@ -60,7 +61,34 @@ void noteGapBefore(const RunEvent& occurred, RunState& state)
     }
 }
 
+bool hasNewReason(const Memory& now, const Memory& before)
+{
+    return now.reason != before.reason
+           || std::ranges::any_of(now.beside, [&before](const auto& turn) {
+                  const auto known = before.beside.find(turn.first);
+                  return turn.second.reason
+                         != (known == before.beside.end() ? QString() : known->second.reason);
+              });
+}
+
 } // namespace
+
+bool Engine::dispatch(const EventBody& body)
+{
+    bool accepted = false;
+    const auto take = [&] {
+        accepted = std::visit([this](const auto& each) { return handle(each); }, body);
+    };
+    if (Turn* other = turnThatAwaits(m_state, body)) {
+        withTurn(m_state, *other, take);
+    } else {
+        take();
+    }
+    if (accepted) {
+        settleBatch(m_flow);
+    }
+    return accepted;
+}
 
 Reaction Engine::run(const RunEvent& occurred)
 {
@@ -71,11 +99,9 @@ Reaction Engine::run(const RunEvent& occurred)
     const Memory decidedOn = m_state.live.memory;
     m_state.live.lastEventAt = m_flow.now();
     const std::optional<bool> scheduled = ScheduledStart(m_flow).take(occurred.body);
-    const bool accepted =
-        scheduled ? *scheduled
-                  : std::visit([this](const auto& body) { return handle(body); }, occurred.body);
+    const bool accepted = scheduled ? *scheduled : dispatch(occurred.body);
     // Journal a new wait reason, because other processes see this run only through its journal.
-    if (accepted && m_state.live.memory.reason != decidedOn.reason) {
+    if (accepted && hasNewReason(m_state.live.memory, decidedOn)) {
         m_flow.touch();
     }
     Reaction reaction{m_flow.takeEffects(), {}, accepted};
@@ -141,8 +167,16 @@ bool Engine::handle(const event::Observed& observed)
     }
     m_flow.noteObserved();
     noteLapse(m_flow);
-    if (m_state.phase == RunPhase::Paused || pausesForHostKey() || pausesForConnection()) {
-        return true;
+    withEveryTurn(m_state, [this] { judgePoll(); });
+    return true;
+}
+
+void Engine::judgePoll()
+{
+    m_flow.noteOverdue();
+    if (m_state.phase == RunPhase::Paused || m_state.isSuspended || pausesForHostKey()
+        || pausesForConnection()) {
+        return;
     }
     switch (m_state.stage) {
     case Stage::LookAll:
@@ -166,11 +200,11 @@ bool Engine::handle(const event::Observed& observed)
     case Stage::Window:
     case Stage::Preflight:
     case Stage::Compare:
+    case Stage::Batch:
     case Stage::Ask: break;
     }
     checkNextHostEarly(m_flow);
     m_flow.checkDeadline();
-    return true;
 }
 
 bool Engine::handle(const event::Performed& performed)
@@ -408,11 +442,16 @@ bool Engine::handle(const event::Woke&)
         return false;
     }
     renewLeaseIfDue();
-    if (m_state.phase != RunPhase::Paused && m_state.stage == Stage::RetryPause && m_state.retryAt
-        && m_flow.now() >= *m_state.retryAt) {
-        m_flow.lookIn(Stage::Look);
-    }
-    m_flow.checkDeadline();
+    withEveryTurn(m_state, [this] {
+        if (m_state.isSuspended) {
+            return;
+        }
+        if (m_state.phase != RunPhase::Paused && m_state.stage == Stage::RetryPause
+            && m_state.retryAt && m_flow.now() >= *m_state.retryAt) {
+            m_flow.lookIn(Stage::Look);
+        }
+        m_flow.checkDeadline();
+    });
     return true;
 }
 
@@ -511,6 +550,15 @@ void Engine::renewLeaseIfDue()
 
 bool Engine::handle(const event::Resumed&) { return Commands(m_flow).takeUp(); }
 
-bool Engine::handle(const event::Commanded& commanded) { return Commands(m_flow).obey(commanded); }
+bool Engine::handle(const event::Commanded& commanded)
+{
+    const bool isStopped = m_state.phase == RunPhase::Paused && m_state.attention;
+    const QString stop = isStopped ? m_state.attention->code : QString();
+    if (!Commands(m_flow).obey(commanded)) {
+        return false;
+    }
+    passOnToBatch(m_flow, commanded, stop);
+    return true;
+}
 
 } // namespace quorate::run::detail

@@ -17,6 +17,7 @@ public:
 
 private:
     // Each returns false if the event is not expected.
+    bool dispatch(const EventBody& body);
     bool handle(const event::Started& started);
     bool handle(const event::Observed& observed);
     bool handle(const event::Performed& performed);
@@ -33,6 +34,7 @@ private:
     bool handle(const event::Commanded& commanded);
 
     bool isWaitedFor(int serial, Stage stage) const;
+    void judgePoll();
     void countVoters();
     bool pausesForHostKey();
     bool pausesForConnection();

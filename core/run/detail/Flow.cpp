@@ -4,6 +4,7 @@
 #include "core/domain/Hooks.h"
 #include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
+#include "core/run/detail/Batch.h"
 #include "core/run/detail/Cancelling.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Goal.h"
@@ -33,14 +34,24 @@ Flow::Flow(const Guards& guards, const procedure::Plan& made, RunState& state, T
 void Flow::lookIn(Stage stage)
 {
     enterStage(stage);
-    request(effect::LookNow{});
+    const bool isAsked =
+        m_state.batch.isOpen && std::ranges::count(m_effects, Effect(effect::LookNow{})) > 0;
+    if (!isAsked) {
+        request(effect::LookNow{});
+    }
+}
+
+void Flow::nextSerial()
+{
+    m_state.lastSerial = std::max(m_state.lastSerial, m_state.serial) + 1;
+    m_state.serial = m_state.lastSerial;
 }
 
 void Flow::enterStage(Stage stage)
 {
     m_state.stage = stage;
     m_state.stageSince = m_at;
-    ++m_state.serial;
+    nextSerial();
     m_state.retryAt.reset();
     waitFor({});
     touch();
@@ -118,6 +129,7 @@ void Flow::reenter(Stage stage)
     case Stage::Ask: enterStage(Stage::Ask); return;
     case Stage::Value: operationSucceeded(progress().result); return;
     case Stage::Preflight:
+    case Stage::Batch:
     case Stage::Window: lookIn(Stage::Look); return;
     }
 }
@@ -166,7 +178,7 @@ void Flow::finishStep(StepState outcome, const Text& result)
     }
     m_state.stage = Stage::Between;
     m_state.stageSince = m_at;
-    ++m_state.serial;
+    nextSerial();
     touch();
 }
 
@@ -188,7 +200,7 @@ bool Flow::isWantedWhenCancelling(int index) const
 bool Flow::stopsForInterruption()
 {
     if (m_state.watch.interruption == Millis(0) || m_state.nodeOut || !m_state.nodesDown.empty()
-        || m_state.phase == RunPhase::Cancelling) {
+        || m_state.phase == RunPhase::Cancelling || m_state.batch.meetings > 0) {
         return false;
     }
     m_state.watch.servedSince = m_at;
@@ -218,7 +230,7 @@ void Flow::nextStep()
         return;
     }
     const int count = static_cast<int>(m_plan.steps.size());
-    for (int index = m_state.current + 1; index < count; ++index) {
+    for (int index = m_state.current + 1; index < count && !isTurnOver(m_plan, m_state); ++index) {
         if (m_state.phase == RunPhase::Cancelling && !isWantedWhenCancelling(index)
             && progressAt(m_state, index).state != StepState::Running) {
             m_state.current = index;
@@ -226,13 +238,17 @@ void Flow::nextStep()
             continue;
         }
         if (m_state.pauseWished && !m_state.nodeOut && m_state.phase != RunPhase::Cancelling
-            && !isBetweenHooks(m_plan, m_state, index)) {
+            && !m_state.batch.isOpen && !isBetweenHooks(m_plan, m_state, index)) {
             m_state.stage = Stage::Between;
             pause(QStringLiteral("paused"),
                   Text::tr("the next step is \"%1\"").arg(stepAt(m_plan, index).title));
             return;
         }
-        enterStep(index);
+        enterStepOrBatch(*this, index);
+        return;
+    }
+    if (m_state.batch.isOpen) {
+        enterStage(Stage::Idle);
         return;
     }
     if (m_state.phase == RunPhase::Cancelling) {
@@ -274,6 +290,10 @@ void Flow::noteObserved()
         m_state.watch.silent = std::move(silent);
         touch();
     }
+}
+
+void Flow::noteOverdue()
+{
     const bool isOverdue = m_state.nodeOut && !isInService(m_state, *m_state.nodeOut)
                            && (m_state.isNodeOverdue || m_state.phase == RunPhase::Paused
                                || !m_state.watch.silent.empty());
@@ -391,6 +411,7 @@ void Flow::limitPassed()
     case Stage::Between:
     case Stage::RetryPause:
     case Stage::Value:
+    case Stage::Batch:
     case Stage::Ask: return;
     case Stage::Window: lookIn(Stage::Look); return;
     }
@@ -401,7 +422,7 @@ void Flow::checkDeadline()
     if (m_state.phase == RunPhase::Paused || isEnded(m_state.phase) || !m_guards.limits) {
         return;
     }
-    const std::optional<TimePoint> deadline = deadlineOf(m_plan, m_state);
+    const std::optional<TimePoint> deadline = deadlineOf(m_plan, m_state, m_state);
     if (deadline && m_at >= *deadline) {
         limitPassed();
     }

@@ -34,6 +34,7 @@ public:
     void waitFor(const Wait& wait);
     /// The event is a new snapshot. Only then does a replay see the same snapshot as the live run.
     void noteObserved();
+    void noteOverdue();
 
     void takeLease(Stage after, bool lookAll);
     void leaseTaken();
@@ -71,6 +72,7 @@ public:
     TimePoint now() const { return m_at; }
 
 private:
+    void nextSerial();
     void limitPassed();
     void succeed();
     bool stopsBetweenSteps();

@@ -32,6 +32,7 @@ struct Guards {
     bool whole = true;   ///< the next node waits until nothing is missing on this one
     bool inTurn = true;  ///< only an action that allows it starts before its step is reached
     bool records = true; ///< … and is then recorded as started
+    bool together = true; ///< the nodes of a batch wait for each other's checks and cordons
 };
 
 [[nodiscard]] Transition stepWith(const Guards& guards, const procedure::Plan& plan, RunState state,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Inspector.h"
 
+#include "core/procedure/Batches.h"
 #include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
 #include "core/run/detail/EarlyChecks.h"
@@ -107,7 +108,8 @@ std::vector<NodeId> Inspector::nodesAtStake() const
     for (int index = m_state.current; index <= last; ++index) {
         std::ranges::move(disturbedBy(m_plan, index), std::back_inserter(nodes));
     }
-    if (!nodes.empty() && downloadsVersion(m_plan) && !hasDisturbedAny(m_plan, m_state)) {
+    if (!nodes.empty() && downloadsVersion(m_plan) && !m_state.batch.isOpen
+        && !hasDisturbedAny(m_plan, m_state)) {
         nodes.insert(nodes.begin(), m_plan.order.rbegin(), m_plan.order.rend());
     }
     return nodes;
@@ -157,11 +159,13 @@ void Inspector::noteEarlyAnswer()
 void Inspector::noteSent()
 {
     m_watch.early.reset();
+    const std::vector<NodeId> batch = procedure::batchAt(m_plan, m_state.current).nodes;
     for (auto& [node, host] : m_watch.hosts) {
         if (std::ranges::count(disturbedBy(m_plan, m_state.current), node) > 0) {
             host.disturbedAt = host.disturbedAt < 0 ? m_state.current : host.disturbedAt;
             host.isDeferred = false;
-        } else if (host.disturbedAt < 0 && downloadsVersion(m_plan)) {
+        } else if (host.disturbedAt < 0 && downloadsVersion(m_plan)
+                   && std::ranges::count(batch, node) == 0) {
             host.clearedAt = -1; // it is checked again at its own turn
         }
     }
@@ -203,7 +207,8 @@ bool Inspector::awaitsCleanup(const NodeId& node) const
 bool Inspector::inspectsAfter()
 {
     for (const auto& [node, host] : m_watch.hosts) {
-        if (host.disturbedAt >= 0 && !isHeld(m_state, node) && !hasWorkLeft(node)
+        const bool isOwn = !m_state.batch.isOpen || node == m_state.batchNode;
+        if (isOwn && host.disturbedAt >= 0 && !isHeld(m_state, node) && !hasWorkLeft(node)
             && !(host.isDeferred && awaitsCleanup(node))) {
             begin(Stage::Compare, node);
             return true;

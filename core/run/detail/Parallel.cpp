@@ -66,7 +66,8 @@ std::vector<int> stepsStartedAhead(const RunState& state)
 {
     std::vector<int> steps;
     for (int index = state.current + 1; index < std::ssize(state.steps); ++index) {
-        if (progressAt(state, index).state == StepState::Running) {
+        if (progressAt(state, index).state == StepState::Running
+            && std::ranges::count(state.batch.others, index, &Turn::current) == 0) {
             steps.push_back(index);
         }
     }

@@ -64,7 +64,7 @@ bool isWorkOver(const Plan& plan, const RunState& state)
 std::vector<int> stepsOfHold(const Plan& plan, const RunState& state, const NodeId& node)
 {
     std::vector<int> steps;
-    for (int index = state.current; index >= 0; --index) {
+    for (int index = turnOfNode(state, node).current; index >= 0; --index) {
         const PlanStep& step = stepAt(plan, index);
         if (step.node.value_or(node) != node) {
             continue;
@@ -153,11 +153,11 @@ int sizeOf(const Plan& plan) { return static_cast<int>(plan.steps.size()); }
 
 /// Probing must outlast whatever the unanswered act may have started. A restart may take as long as
 /// the node's next WaitBack allows.
-Millis probeLimit(const Plan& plan, const RunState& state)
+Millis probeLimit(const Plan& plan, const Turn& turn)
 {
-    const PlanStep& step = stepAt(plan, state.current);
+    const PlanStep& step = stepAt(plan, turn.current);
     Millis limit = std::max(scaled(kProbeLimit, plan.speed, kProbeLimitMin), stepLimit(plan, step));
-    for (int index = state.current + 1; step.node && index < sizeOf(plan); ++index) {
+    for (int index = turn.current + 1; step.node && index < sizeOf(plan); ++index) {
         const PlanStep& later = stepAt(plan, index);
         if (later.node == step.node && later.kind == StepKind::WaitBack) {
             return std::max(limit, stepLimit(plan, later));
@@ -186,41 +186,52 @@ TextList changedKinds(const Plan& plan, const RunState& state)
     return texts;
 }
 
-std::optional<TimePoint> deadlineOf(const Plan& plan, const RunState& state)
+std::optional<TimePoint> deadlineOf(const Plan& plan, const RunState& state, const Turn& turn)
 {
-    switch (state.stage) {
+    switch (turn.stage) {
     case Stage::Idle:
     case Stage::Between:
     case Stage::RetryPause:
     case Stage::Value:
+    case Stage::Batch:
     case Stage::Ask: return std::nullopt;
     case Stage::Window: return plan.window.earliestStart;
     case Stage::Lease:
         // The lease is stored on the cluster, so it is unavailable while the only node restarts.
-        return state.stageSince
-               + (state.nodeOut || !state.nodesDown.empty() ? probeLimit(plan, state)
-                                                            : lookLimit(plan));
+        return turn.stageSince
+               + (turn.nodeOut || !state.nodesDown.empty() ? probeLimit(plan, turn)
+                                                           : lookLimit(plan));
     case Stage::Preflight:
-    case Stage::Compare: return state.stageSince + kInspectLimit;
+    case Stage::Compare: return turn.stageSince + kInspectLimit;
     case Stage::Target:
-    case Stage::LookAll: return state.stageSince + lookLimit(plan);
+    case Stage::LookAll: return turn.stageSince + lookLimit(plan);
     case Stage::Look: {
-        const PlanStep& step = stepAt(plan, state.current);
+        const PlanStep& step = stepAt(plan, turn.current);
         const bool mayBeAway = step.node && isHeld(state, *step.node);
-        return state.stageSince
+        return turn.stageSince
                + (mayBeAway ? std::max(lookLimit(plan), stepLimit(plan, step)) : lookLimit(plan));
     }
     case Stage::Probe:
         // A job that was started ahead restarts nothing, so its node has no reason to be silent.
-        return state.stageSince
-               + (isUnconfirmedAhead(plan, state) ? lookLimit(plan) : probeLimit(plan, state));
+        return turn.stageSince
+               + (!state.batch.isOpen && isUnconfirmedAhead(plan, state) ? lookLimit(plan)
+                                                                         : probeLimit(plan, turn));
     case Stage::Sent:
     case Stage::Follow:
     case Stage::WaitBack:
-    case Stage::WaitReady: return state.limitFrom + stepLimit(plan, stepAt(plan, state.current));
-    case Stage::Verify: return state.stageSince + lookLimit(plan);
+    case Stage::WaitReady: return turn.limitFrom + stepLimit(plan, stepAt(plan, turn.current));
+    case Stage::Verify: return turn.stageSince + lookLimit(plan);
     }
     return std::nullopt;
+}
+
+int lastStepReached(const RunState& state)
+{
+    int last = state.current;
+    for (const Turn& other : state.batch.others) {
+        last = std::max(last, other.current);
+    }
+    return last;
 }
 
 std::vector<NodeId> stillToLeave(const Plan& plan, const RunState& state, const NodeId& leaving)
@@ -457,6 +468,13 @@ QString keyOf(const RunState& state, const PlanStep& step)
                             && std::ranges::count(state.postponed, *step.node) > 0;
     return (isRepeated ? QStringLiteral("%1/%2/%3-again") : QStringLiteral("%1/%2/%3"))
         .arg(state.lineage.origin.value, step.id.value, QString::number(state.generation));
+}
+
+Text listOfNodes(const std::vector<NodeId>& nodes)
+{
+    QStringList names;
+    std::ranges::transform(nodes, std::back_inserter(names), &NodeId::value);
+    return Text::list(names);
 }
 
 QString placeOf(const Plan& plan, const PlanStep& step)

@@ -62,7 +62,10 @@ bool followsHandover(const procedure::Plan& plan, int index);
 /// The hosts whose kind is not the planned one. One that has lost a service may look like a healthy
 /// host of a lesser kind. A non-voter may be promoted.
 TextList changedKinds(const procedure::Plan& plan, const RunState& state);
-std::optional<TimePoint> deadlineOf(const procedure::Plan& plan, const RunState& state);
+std::optional<TimePoint> deadlineOf(const procedure::Plan& plan, const RunState& state,
+                                    const Turn& turn);
+/// The furthest step that any turn has come to; -1 before the start.
+int lastStepReached(const RunState& state);
 std::vector<NodeId> stillToLeave(const procedure::Plan& plan, const RunState& state,
                                  const NodeId& leaving);
 std::vector<NodeId> doneNodes(const procedure::Plan& plan, const RunState& state);
@@ -81,6 +84,7 @@ Wait whyNoStatus(const RunState& state, const NodeId& node);
 /// The node before which a requested pause takes effect; nullopt: before the next step.
 std::optional<NodeId> nextToLeave(const procedure::Plan& plan, const RunState& state);
 QString keyOf(const RunState& state, const procedure::PlanStep& step);
+Text listOfNodes(const std::vector<NodeId>& nodes);
 /// The name of the step's node, or else of the cluster.
 QString placeOf(const procedure::Plan& plan, const procedure::PlanStep& step);
 

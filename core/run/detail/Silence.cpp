@@ -22,9 +22,10 @@ bool maySilenceHost(const procedure::PlanStep& step)
 
 bool isSilenceExpected(const procedure::Plan& plan, const RunState& state, const NodeRecord& record)
 {
+    const Turn& turn = turnOfNode(state, record.id);
     const bool wasBack = record.last && record.last->self.state == NodeState::Ready
-                         && state.stage == Stage::WaitBack && !state.bootIdBeforeReboot.isEmpty()
-                         && record.last->self.bootId != state.bootIdBeforeReboot;
+                         && turn.stage == Stage::WaitBack && !turn.bootIdBeforeReboot.isEmpty()
+                         && record.last->self.bootId != turn.bootIdBeforeReboot;
     return !wasBack && std::ranges::any_of(stepsOfHold(plan, state, record.id), [&](int index) {
         return progressAt(state, index).attempts > 0 && maySilenceHost(stepAt(plan, index));
     });

@@ -7,6 +7,7 @@
 #include "core/procedure/check/Checks.h"
 #include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
+#include "core/run/detail/Batch.h"
 #include "core/run/detail/Cancelling.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/CheckStep.h"
@@ -344,13 +345,16 @@ bool StepStart::mayLeave(Text* sentence)
         return false;
     }
     // The node that is out may look different until it is back, and its wait checks that.
-    if (const TextList changed = m_state.nodeOut ? TextList() : changedKinds(m_plan, m_state);
+    if (const TextList changed = m_state.nodeOut || m_state.batch.meetings > 0
+                                     ? TextList()
+                                     : changedKinds(m_plan, m_state);
         !changed.isEmpty()) {
         m_flow.waitFor({QStringLiteral("kind"), Text::join(changed, "; ")});
         return false;
     }
     quorum::GateRequest request;
     request.leaving = leaving;
+    request.beside = nodesBeside(m_state);
     request.drainOnly = drainsOnly(m_plan, m_state.current);
     request.permanent =
         m_flow.step().act && std::holds_alternative<act::Shutdown>(*m_flow.step().act);
@@ -473,7 +477,7 @@ void StepStart::prepareAct()
         return;
     }
     if ((!m_flow.step().closesObligation && m_flow.stopsForInterruption())
-        || Inspector(m_flow).inspectsBefore()) {
+        || Inspector(m_flow).inspectsBefore() || waitsForBatch(m_flow)) {
         return;
     }
     const std::optional<TimePoint>& expires = m_state.live.memory.leaseExpiresAt;

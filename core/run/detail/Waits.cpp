@@ -4,8 +4,10 @@
 #include "core/domain/ClusterTraits.h"
 #include "core/domain/Components.h"
 #include "core/domain/Hooks.h"
+#include "core/procedure/Batches.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/quorum/Service.h"
+#include "core/run/detail/Batch.h"
 #include "core/run/detail/Timing.h"
 
 #include <algorithm>
@@ -124,7 +126,8 @@ Text readyText(const NodeRecord* record)
 bool isAnswered(const RunState& state, const NodeId& node)
 {
     return state.engine >= EngineVersion::NeedsFacts && state.returnTo == RunPhase::Cancelling
-           && state.cause == state.attention->title && isInService(state, node)
+           && !state.batch.isOpen && state.cause == state.attention->title
+           && isInService(state, node)
            && std::ranges::none_of(state.obligations, &ObligationView::isOpen);
 }
 
@@ -132,9 +135,11 @@ bool isAnswered(const RunState& state, const NodeId& node)
 bool hasJustReturned(Flow& flow)
 {
     const RunState& state = flow.state();
-    for (int index = state.current - 1;
-         index >= 0 && state.watch.inspects
-         && stepAt(flow.plan(), index).kind != procedure::StepKind::WaitBack;
+    const bool isBatchNew = state.batch.isOpen && state.batch.meetings == 0;
+    const int from =
+        isBatchNew ? procedure::batchAt(flow.plan(), state.current).first : state.current;
+    for (int index = from - 1; index >= 0 && state.watch.inspects
+                               && stepAt(flow.plan(), index).kind != procedure::StepKind::WaitBack;
          --index) {
         if (stepAt(flow.plan(), index).closesObligation
             && progressAt(state, index).state == StepState::Done) {
@@ -204,6 +209,7 @@ void Waits::judgeWaitBack()
     const NodeId node = *m_flow.step().node;
     quorum::BackCriteria criteria;
     criteria.node = node;
+    criteria.beside = nodesBeside(m_state);
     criteria.mustServe = !awaitsCleanup(m_state, node);
     criteria.version = expectedVersion(m_plan, m_state, node);
     criteria.stabilisation = m_plan.stabilisation;

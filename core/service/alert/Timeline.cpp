@@ -210,8 +210,10 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
         }
     }
     if (view != nullptr) {
-        for (const NodeId& node : view->nodesDown) {
-            order({id, node}, run::shortTitle(view->title), true);
+        for (const auto* nodes : {&view->nodesDown, &view->othersOut}) {
+            for (const NodeId& node : *nodes) {
+                order({id, node}, run::shortTitle(view->title), true);
+            }
         }
         const StatusPtr status = service.status();
         for (const quorum::VoterVerdict& voter : status->assessment.verdicts) {

@@ -112,7 +112,9 @@ NodeId ClientWatch::bestSource() const
     const auto rank = [&](const NodeRecord& node) {
         const auto givenUp = m_givenUpAt.find(node.id);
         // In a planned outage every host is worked on, and any of them can tell.
-        return std::tuple(state.nodesDown.empty() && (node.id == state.nodeOut || node.id == next),
+        return std::tuple(state.nodesDown.empty()
+                              && (node.id == state.nodeOut || node.id == next
+                                  || run::turnOfNode(state, node.id).batchNode == node.id),
                           node.id != m_source, !node.isReachable(),
                           givenUp == m_givenUpAt.end() ? TimePoint() : givenUp->second,
                           !node.last || !node.last->self.service.serving.value_or(false));

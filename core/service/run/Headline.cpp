@@ -19,7 +19,8 @@ bool isOutAsPlanned(const RunViewPtr& view, const NodeId& node)
 {
     return view && view->phase != run::RunPhase::Paused && !view->isNodeOverdue
            && view->nodesSilent.empty()
-           && (view->nodeOut == node || std::ranges::count(view->nodesDown, node) > 0);
+           && (std::ranges::count(run::nodesOutOf(*view), node) > 0
+               || std::ranges::count(view->nodesDown, node) > 0);
 }
 
 Text absenteesText(const ClusterStatus& status, const RunViewPtr& active)

@@ -21,11 +21,11 @@ constexpr Millis kFollowPauseMin{50};
 constexpr int kFollowsPerAge = 20;
 
 /// The run waits for work on a host. No decision waits for a poll, as the next step polls afresh.
-bool waitsForHost(const run::RunState& state)
+bool waitsForHost(const run::RunState& state, const run::Turn& turn)
 {
     using run::Stage;
-    const bool inspects = state.stage == Stage::Preflight || state.stage == Stage::Compare;
-    return state.stage == Stage::Follow || (inspects && !state.nodeOut && state.nodesDown.empty());
+    const bool inspects = turn.stage == Stage::Preflight || turn.stage == Stage::Compare;
+    return turn.stage == Stage::Follow || (inspects && !turn.nodeOut && state.nodesDown.empty());
 }
 
 /// Whether the node that the step waits for has been polled since the step began.
@@ -52,7 +52,12 @@ TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
     if (state.phase == run::RunPhase::Paused || state.live.overlay || !node.isReachable()) {
         return usual;
     }
-    if (waitsForHost(state) && !run::isHandingOver(plan, state, answeredAt)) {
+    if (state.batch.isOpen) { // a turn that needs other nodes polls them afresh
+        const run::Turn& turn = run::turnOfNode(state, node.id);
+        const bool isAwaited = turn.batchNode == node.id && !waitsForHost(state, turn);
+        return std::max(usual, answeredAt + (isAwaited ? kStabilisingInterval : kPeerPause));
+    }
+    if (waitsForHost(state, state) && !run::isHandingOver(plan, state, answeredAt)) {
         return std::max(usual, std::max(answeredAt, state.stageSince) + kUndisturbedPause);
     }
     if (state.stage != run::Stage::WaitBack && state.stage != run::Stage::WaitReady) {
@@ -79,14 +84,19 @@ TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
 
 bool needsFreshPoll(const procedure::Plan& made, const run::RunState& state, const NodeId& node)
 {
-    if (state.phase != run::RunPhase::Running || state.live.overlay
-        || state.stage != run::Stage::Look) {
+    if (state.phase != run::RunPhase::Running || state.live.overlay) {
         return true;
     }
     const procedure::Plan& plan = run::planOf(made, state);
-    const procedure::PlanStep& step = run::stepAt(plan, state.current);
-    return commandIn(step.act) == nullptr || effectsOf(step).handsOver || run::takesAway(step)
-           || step.span != procedure::Span::None || step.node.value_or(node) == node;
+    return std::ranges::any_of(run::turnsOf(state), [&](const run::Turn* turn) {
+        if (turn->stage != run::Stage::Look) {
+            return !state.batch.isOpen || turn->stage == run::Stage::LookAll
+                   || (turn->stage == run::Stage::WaitBack && turn->batchNode == node);
+        }
+        const procedure::PlanStep& step = run::stepAt(plan, turn->current);
+        return commandIn(step.act) == nullptr || effectsOf(step).handsOver || run::takesAway(step)
+               || step.span != procedure::Span::None || step.node.value_or(node) == node;
+    });
 }
 
 Millis pauseBeforeFollowing(const procedure::Plan& plan, const run::RunState& state, Millis usual,

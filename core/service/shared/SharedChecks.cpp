@@ -22,7 +22,22 @@ CheckResult sharedResult(const char* id, const Text& title, const NodeId& node)
     return {QLatin1String(id), title, Severity::Error, CheckOutcome::Passed, node, {}, {}};
 }
 
-CheckResult sharerCanSpareHost(const Context& context, const Sharer& sharer)
+/// The other hosts of the batch that the sharer's cluster uses too.
+QStringList sharedInBatch(const Sharer& sharer, const Sharers& all,
+                          const std::vector<NodeId>& batch)
+{
+    QStringList names;
+    for (const Sharer& other : all) {
+        if (other.cluster == sharer.cluster && other.ours != sharer.ours
+            && std::ranges::count(batch, other.ours) > 0) {
+            names.append(other.ours.value);
+        }
+    }
+    return names;
+}
+
+CheckResult sharerCanSpareHost(const Context& context, const Sharer& sharer,
+                               const QStringList& leavingToo)
 {
     const StatusPtr status = sharer.cluster->status();
     const QString& name = status->identity.name;
@@ -40,7 +55,11 @@ CheckResult sharerCanSpareHost(const Context& context, const Sharer& sharer)
     }
     const quorum::GateVerdict gate = sharerGate(context, *sharer.cluster, sharer.theirs);
     Text why = gate.verdict == quorum::Verdict::Yes ? Text() : gate.refusal;
-    if (status->readOnly) {
+    if (!leavingToo.isEmpty()) {
+        why = Text::tr("It cannot spare %1 at the same time. Plan again, so that they are in "
+                       "different batches")
+                  .arg(Text::list(leavingToo));
+    } else if (status->readOnly) {
         why = Text::tr("That cluster is read-only. Allow changes to it first");
     } else if (context.hasActiveRun && context.hasActiveRun(status->identity.id)) {
         why = Text::tr("A run on that cluster has not finished. Wait for it, or cancel it");
@@ -217,10 +236,12 @@ Async<Inspection> withSharedChecks(Context& context, ClusterService& cluster,
             Inspection found = own;
             std::vector<Async<Inspection>> more;
             QStringList connected{cluster.status()->identity.system.id};
-            for (const Sharer& sharer : sharersOf(context, cluster)) {
+            const Sharers sharers = sharersOf(context, cluster);
+            for (const Sharer& sharer : sharers) {
                 if (sharer.ours == request.node && isBefore) {
                     connected.append(sharer.cluster->status()->identity.system.id);
-                    found.checks.push_back(sharerCanSpareHost(context, sharer));
+                    found.checks.push_back(sharerCanSpareHost(
+                        context, sharer, sharedInBatch(sharer, sharers, request.batch)));
                     more.push_back(sharerPreflight(sharer, own));
                 } else if (sharer.ours == request.node) {
                     found.checks.push_back(sharerIsBack(sharer));

@@ -198,6 +198,7 @@ void addSharers(HostProfiles& hosts, const Sharers& sharers)
 {
     for (const Sharer& sharer : sharers) {
         HostProfile& host = hosts[sharer.ours];
+        host.sharedWith.append(sharer.cluster->status()->identity.id.value);
         if (sharer.isCertain) {
             std::ranges::copy(dutiesOf(*sharer.cluster, sharer.theirs),
                               std::back_inserter(host.duties));

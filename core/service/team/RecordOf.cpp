@@ -96,7 +96,7 @@ RunRecord recordOf(const procedure::Plan& plan, const run::RunState& state)
                                 step.startedAt, step.endedAt});
     }
     if (view.nodeOut && !view.isNodeOverdue && view.nodesSilent.empty()) {
-        record.nodesOut.push_back(*view.nodeOut);
+        std::ranges::copy(run::nodesOutOf(view), std::back_inserter(record.nodesOut));
     }
     if (view.attention) {
         record.stopCode = view.attention->code;

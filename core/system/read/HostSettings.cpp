@@ -58,11 +58,17 @@ QString unitName(yaml::MapReader& in)
 
 HostKind readKind(const Reading& file, const yaml::Entry& entry)
 {
-    yaml::MapReader in(file.report, entry.value, word("kinds.") + entry.key,
-                       fields({"title", "service", "upgrade", "voter", "transient", "settings"}));
+    yaml::MapReader in(
+        file.report, entry.value, word("kinds.") + entry.key,
+        fields({"title", "service", "upgrade", "voter", "batches", "transient", "settings"}));
     HostKind kind{.title = in.has(word("title")) ? in.prose(word("title")) : Text(entry.key),
                   .isVoter = in.flagOr(word("voter"), true),
-                  .isUpgraded = in.flagOr(word("upgrade"), true)};
+                  .isUpgraded = in.flagOr(word("upgrade"), true),
+                  .goesInBatches = in.flagOr(word("batches"), false)};
+    if (kind.goesInBatches && kind.isVoter) {
+        in.reject(word("batches"),
+                  Text::tr("requires \"voter: false\", because voters go one at a time"));
+    }
     if (in.flagOr(word("transient"), false)) {
         file.out.transientKinds.append(entry.key);
     }

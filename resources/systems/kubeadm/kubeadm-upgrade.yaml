@@ -21,6 +21,7 @@ stabilisation: $stabilisation
 parameters:
   - {id: version, type: text, title: Version to install, default: latest}
   - {id: stabilisation, type: duration, title: How long a node must stay healthy before the next one starts (at least 10 s), default: 1 min}
+  - {id: batch, type: text, title: "Workers at once, as a number or a percentage", default: "1", example: 10%}
 checks: [standard, {id: disk-free, parameters: {bytes-min: 1000000000}}]
 obligations:
   - {id: plane-drained, title: The node is cordoned}
@@ -67,10 +68,12 @@ steps:
         - {do: run, action: end-drain, closes: drained, title: Uncordon the node, expected: 2 s, limit: 10 min}
   - each:
       kinds: [worker]
+      batch: $batch
       steps:
         - {do: checks, phase: "Kubelet on {node}", title: Check the cluster, expected: 2 s, limit: 2 min}
         - {do: run, action: api-servers-upgraded, title: Check that every API server is upgraded, expected: 1 s, limit: 2 min}
         - {do: gate, title: Check that the node can go offline, expected: 2 s, limit: 2 min}
+        - {do: run, action: cordon-batch, together: true, opens: worker-drained, title: Cordon the node, expected: 2 s, limit: 10 min}
         - {do: run, action: upgrade-worker, title: Upgrade the kubelet's configuration, expected: 10 s, limit: 15 min}
         - {do: run, action: drain-for-work, opens: worker-drained, retry: {attempts-max: 2}, title: Drain the node, expected: 30 s, limit: 1 h}
         - {do: run, action: install, title: Upgrade the kubelet, expected: 20 s, limit: 15 min}

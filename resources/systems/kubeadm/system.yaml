@@ -38,7 +38,7 @@ settings:
 
 kinds:
   control-plane: {title: Control plane}
-  worker: {title: Worker, voter: false}
+  worker: {title: Worker, voter: false, batches: true}
 
 discover:
   answers:
@@ -120,7 +120,7 @@ poll:
         voters: (if $has_further_voters then $external | length
                  else [select($stacked).etcd.json[1].members | values | map(select(.isLearner | not)) | length][0] end),
         votersReady: (if $has_further_voters then $external | map(select(.value == "ok")) | length else null end),
-        facts: {"has-quorum": $serves},
+        facts: {"has-quorum": $serves, zone: $own.metadata.labels["topology.kubernetes.io/zone"]},
         members: ($settings.members | split(" ")),
         symptoms: {(if $plane then "certificates-expired" else "kubelet-expired" end): ($expired != "")},
         problems: [(select(any($status.errors[]?; test("NOSPACE"))) | {id: "database-full", effect: "outage", text: "Writes are refused: the database is full"}),
@@ -338,6 +338,7 @@ actions:
   drain: {host: any control-plane, run: 'evict_pods --timeout "${drain_seconds}s"', repeatable: true}
   resume: {host: any control-plane, run: set_cordon false null, repeatable: true}
   drain-for-work: {host: any control-plane, run: drain_for_work, takes-node-away: false, repeatable: true}
+  cordon-batch: {host: any control-plane, run: cordon_for_work, takes-node-away: false, repeatable: true}
   # The next drain would otherwise be refused while the evicted pods are still starting.
   end-drain:
     title: Uncordon the node

@@ -9,6 +9,7 @@
 #include "core/platform/described/host/Discoverer.h"
 #include "core/platform/described/host/RunOnce.h"
 #include "core/platform/described/host/Secrets.h"
+#include "core/procedure/Batches.h"
 #include "core/ssh/Diagnosis.h"
 #include "core/system/HostChecks.h"
 #include "core/system/Library.h"
@@ -254,8 +255,13 @@ Async<Inspection> Inspector::runDueChecks(const procedure::InspectionRequest& re
 {
     const systems::Definition& definition = *m_hosts.definition();
     const NodeId& node = request.node;
+    Variables settings = m_hosts.variables(node);
+    if (!request.batch.empty()) {
+        settings[procedure::kBatchNodes] = procedure::batchNames(
+            request.batch, [this](const NodeId& each) { return m_hosts.variables(each); });
+    }
     const systems::DueChecks due =
-        systems::dueChecks(definition, request, m_hosts.variables(node), m_hosts.findings(node));
+        systems::dueChecks(definition, request, settings, m_hosts.findings(node));
     const CheckOutcome withoutSsh =
         definition.isSshOnDemand || (definition.isSshOptional && !due.needsShell)
             ? CheckOutcome::NotVerified
