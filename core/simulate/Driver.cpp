@@ -194,7 +194,10 @@ void Driver::handle(const Item& item)
             Operator(*this).give(run::RunCommand::ConfirmDone);
         }
         break;
-    case Work::Cancel: Operator(*this).give(run::RunCommand::Cancel); break;
+    case Work::Cancel:
+        Operator(*this).give(m_scenario.pausesInstead ? run::RunCommand::Pause
+                                                      : run::RunCommand::Cancel);
+        break;
     case Work::Ask: ask(*item.effect); break;
     case Work::Answer: feed(std::move(*item.answer)); break;
     }
@@ -285,7 +288,8 @@ void Driver::planAhead()
         push(*earlyAt, Work::Poll);
     }
     Operator(*this).workByHand();
-    if (m_commands < m_scenario.commandsMax && !m_thinking && (waits() || m_random() % 64 == 0)) {
+    if (m_commands < m_scenario.commandsMax && !m_thinking
+        && (waits() || (!m_scenario.onlyContinues && m_random() % 64 == 0))) {
         m_thinking = true;
         push(m_now + Seconds(30), Work::Command);
     }

@@ -32,6 +32,8 @@ struct Scenario {
     bool asksAlways = false;
     int cancelAt = -1; ///< the operator cancels the run `cancelAfter` this step is reached
     Millis cancelAfter{0};
+    bool pausesInstead = false; ///< of that cancel
+    bool onlyContinues = false; ///< each command is the first offer of a run that has stopped
     qint64 eventsMax = std::numeric_limits<qint64>::max(); ///< then the run is cut short
 };
 

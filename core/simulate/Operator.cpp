@@ -50,7 +50,9 @@ void Operator::giveCommand()
         return;
     }
     ++m_driver.m_commands;
-    const run::CommandOffer& chosen = offers[m_driver.m_random() % offers.size()];
+    const run::CommandOffer& chosen = m_driver.m_scenario.onlyContinues
+                                          ? offers.front()
+                                          : offers[m_driver.m_random() % offers.size()];
     m_driver.trace(QStringLiteral("a person says: %1").arg(run::toString(chosen.command)));
     if (chosen.command == run::RunCommand::RetryStep) {
         ModelJobs(m_driver.m_cluster)

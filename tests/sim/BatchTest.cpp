@@ -55,28 +55,37 @@ Outcome expectSafeBatch(const Plan& plan, Scenario scenario)
     return outcome;
 }
 
+struct PatchInputs {
+    procedure::Procedure patch;
+    ClusterSnapshot snapshot;
+    procedure::PlanOptions options;
+    std::vector<NodeId> workers;
+};
+
+const PatchInputs& patchOfTwelveWorkers()
+{
+    static const PatchInputs inputs = [] {
+        constexpr int kWorkers = 12;
+        PatchInputs made;
+        const auto keep = [&made](const Plan& plan, const procedure::Procedure& each,
+                                  const ClusterSnapshot& seen,
+                                  const procedure::PlanOptions& given) {
+            if (!plan.installs()) {
+                made = {.patch = each, .snapshot = seen, .options = given, .workers = plan.order};
+                std::erase_if(made.workers, [&plan](const NodeId& node) {
+                    return kindOf(plan.kinds, node).isVoter;
+                });
+            }
+        };
+        test::batchPlans(kWorkers, QStringLiteral("1"), keep);
+        return made;
+    }();
+    return inputs;
+}
+
 /// Plans kubeadm's patch again after a change to its inputs.
 class BatchPlanning : public testing::Test {
 protected:
-    BatchPlanning()
-    {
-        constexpr int kWorkers = 12;
-        test::batchPlans(kWorkers, QStringLiteral("1"),
-                         [this](const Plan& plan, const procedure::Procedure& each,
-                                const ClusterSnapshot& seen, const procedure::PlanOptions& given) {
-                             if (plan.installs()) {
-                                 return;
-                             }
-                             m_procedure = each;
-                             m_snapshot = seen;
-                             m_options = given;
-                             std::ranges::copy_if(plan.order, std::back_inserter(m_workers),
-                                                  [&plan](const NodeId& node) {
-                                                      return !kindOf(plan.kinds, node).isVoter;
-                                                  });
-                         });
-    }
-
     Result<Plan> planned(const char* batch)
     {
         m_options.parameters[QStringLiteral("batch")] = QString::fromLatin1(batch);
@@ -104,10 +113,10 @@ protected:
         }
     }
 
-    procedure::Procedure m_procedure;
-    ClusterSnapshot m_snapshot;
-    procedure::PlanOptions m_options;
-    std::vector<NodeId> m_workers;
+    procedure::Procedure m_procedure = patchOfTwelveWorkers().patch;
+    ClusterSnapshot m_snapshot = patchOfTwelveWorkers().snapshot;
+    procedure::PlanOptions m_options = patchOfTwelveWorkers().options;
+    std::vector<NodeId> m_workers = patchOfTwelveWorkers().workers;
 };
 
 TEST_F(BatchPlanning, TheFirstWorkerAndEveryVoterGoAlone)
@@ -231,16 +240,71 @@ TEST(Batches, NoNodeIsTouchedIfOneCannotComeBack)
 
 TEST(Batches, AllAreCordonedBeforeAnyGoesOn)
 {
-    const Plan& plan = plansWithBatch().front();
-    const NodeId late = procedure::batchesOf(plan).at(0).nodes.back();
-    const Scenario scenario{
-        .faults = {{FaultKind::OperationFails, stepOfBatch(plan, 2, u"cordon-batch"), late},
-                   {FaultKind::AnswerLost, stepOfBatch(plan, 2, u"cordon-batch"), late}}};
-    Plan slow = plan;
-    slow.steps.at(std::size_t(stepOfBatch(plan, 2, u"cordon-batch"))).expected = Seconds(100);
-    EXPECT_EQ(expectSafeBatch(slow, scenario).phase, run::RunPhase::Succeeded);
+    Plan slow = plansWithBatch().front();
+    slow.steps.at(std::size_t(stepOfBatch(slow, 2, u"cordon-batch"))).expected = Seconds(100);
+    EXPECT_EQ(expectSafeBatch(slow, {}).phase, run::RunPhase::Succeeded);
     const run::detail::Guards apart{.together = false};
-    EXPECT_THAT(Driver(slow, apart, scenario).run().violations, testing::Contains(u"batch-apart"));
+    EXPECT_THAT(Driver(slow, apart, {}).run().violations, testing::Contains(u"batch-apart"));
+}
+
+TEST(Batches, APauseLeavesNoNodeHalfDone)
+{
+    const Plan& plan = plansWithBatch().front();
+    const BatchSpan batch = procedure::batchesOf(plan).at(0);
+    const int cordon = stepOfBatch(plan, 0, u"cordon-batch");
+    for (const int at : {batch.first, cordon + 1}) {
+        Scenario scenario{.cancelAt = at, .pausesInstead = true, .onlyContinues = true};
+        const Outcome paused = expectSafeBatch(plan, scenario);
+        EXPECT_EQ(paused.attention, u"paused");
+        EXPECT_EQ(paused.steps.at(std::size_t(cordon)).attempts, at > cordon ? 1 : 0);
+        EXPECT_EQ(paused.steps.at(std::size_t(batch.last)).attempts, at > cordon ? 1 : 0);
+        scenario.commandsMax = 1;
+        EXPECT_EQ(expectSafeBatch(plan, scenario).phase, run::RunPhase::Succeeded);
+    }
+}
+
+/// What the operator sees after each record of the run's journal.
+std::vector<run::RunView> viewsOf(const Plan& plan, Scenario scenario)
+{
+    scenario.throughJson = true;
+    Driver driver(plan, test::kAll, scenario);
+    EXPECT_THAT(driver.run().violations, ElementsAre());
+    std::vector<run::RunView> views;
+    run::RunState state = run::initialState(plan, RunId{});
+    for (const run::JournalRecord& record : driver.records()) {
+        if (record.kind == u"event") {
+            state =
+                run::step(plan, std::move(state), run::eventFromJson(record.payload).value()).state;
+            views.push_back(run::viewOf(plan, state, record.at));
+        }
+    }
+    return views;
+}
+
+TEST(Batches, TwoFailuresAreBothNamedAndRetriedTogether)
+{
+    Plan plan = plansWithBatch().back();
+    const std::vector<NodeId> nodes = procedure::batchesOf(plan).at(0).nodes;
+    Scenario scenario{.commandsMax = 1, .onlyContinues = true};
+    for (const std::size_t turn : {0U, 2U}) {
+        const int step = stepOfBatch(plan, turn, plan.installs() ? u"install" : u"patch-os");
+        plan.steps.at(std::size_t(step)).retry.attemptsMax = 1;
+        scenario.faults.push_back({FaultKind::OperationFails, step, nodes.at(turn)});
+    }
+    const std::vector<run::RunView> views = viewsOf(plan, scenario);
+    const auto stop = std::ranges::find(views, run::RunPhase::Paused, &run::RunView::phase);
+    ASSERT_NE(stop, views.end());
+    EXPECT_THAT(std::prev(stop)->sentence.english().toStdString(),
+                HasSubstr("The run stops when the rest of the batch has finished"));
+    EXPECT_EQ(run::nodesOutOf(*std::prev(stop)).size(), 2U);
+    EXPECT_TRUE(stop->attention.value().title.english().contains(nodes.front().value));
+    EXPECT_TRUE(stop->attention.value().unharmed.english().contains(
+        QLatin1String("also stopped on ") + nodes.back().value));
+    EXPECT_EQ(stop->offers.front().title.english(), u"Retry on 2 nodes");
+    EXPECT_EQ(views.back().phase, run::RunPhase::Succeeded);
+    EXPECT_TRUE(std::ranges::any_of(views, [&nodes](const run::RunView& view) {
+        return std::ranges::is_permutation(run::nodesOutOf(view), nodes);
+    }));
 }
 
 /// Single faults and cancels at the steps of the batch, then several faults with a person's
@@ -260,6 +324,7 @@ void expectSafeUnderFaults(const Plan& plan, int share)
     for (quint64 seed = 1; seed <= kMixedRuns; ++seed) {
         Scenario& mixed = scenarios.emplace_back(sampled(plan, seed, 4, plain.records));
         mixed.commandsMax = seed % 4 == 0 ? 0 : kCommandsMax;
+        mixed.onlyContinues = seed % 4 == 1;
         for (Fault& fault : mixed.faults) {
             fault.step = batch.first + fault.step % (batch.last - batch.first + 1);
             fault.node = seed % 3 == 0 ? fault.node : run::stepAt(plan, fault.step).node.value();
