@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/domain/HostNotes.h"
 #include "core/procedure/Batches.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/plan/Notices.h"
@@ -273,6 +274,23 @@ void addNodesOut(const RunState& state, RunView& view)
     }
 }
 
+/// The cleanup tasks that the hosts reported in the run's last poll.
+Text hostTasksText(const RunState& state)
+{
+    constexpr qsizetype kShownMax = 3;
+    const TextList tasks =
+        state.live.snapshot ? hostNotes(*state.live.snapshot, kCleanupTaskNote) : TextList();
+    TextList parts;
+    for (const Text& task : tasks.mid(0, kShownMax)) {
+        parts.append(Text::tr("Cleanup task on %1").arg(task));
+    }
+    if (tasks.size() > kShownMax) {
+        parts.append(
+            Text::tr("There are %n more tasks", "There is %n more task", tasks.size() - kShownMax));
+    }
+    return Text::join(parts, ". ");
+}
+
 Text leftBehind(const Plan& plan, const RunState& state)
 {
     std::map<QString, QStringList> byVersion;
@@ -312,6 +330,9 @@ Text leftBehind(const Plan& plan, const RunState& state)
     }
     for (const NodeId& node : state.nodesDown) {
         parts.append(notBack.arg(node.value));
+    }
+    if (const Text tasks = hostTasksText(state); !tasks.isEmpty()) {
+        parts.append(tasks);
     }
     return parts.isEmpty() ? Text::tr("No cleanup is needed") : Text::join(parts, ". ");
 }
@@ -465,7 +486,8 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
             ". ");
     case RunPhase::Paused: return view.attention ? view.attention->title : phase;
     case RunPhase::Cancelling: return Text::join({phase, at}, ". ");
-    case RunPhase::Succeeded: return successText(plan, state, view);
+    case RunPhase::Succeeded:
+        return Text::join({successText(plan, state, view), hostTasksText(state)}, ". ");
     case RunPhase::Failed: return Text::join({endOf(plan, state), leftBehind(plan, state)}, ". ");
     case RunPhase::TakenOver: return state.cause;
     case RunPhase::Cancelled: // a colleague may have discarded it

@@ -4,6 +4,7 @@
 #include "core/base/Json.h"
 #include "core/base/VisibleText.h"
 #include "core/domain/Figures.h"
+#include "core/domain/HostNotes.h"
 #include "core/domain/OwnWords.h"
 #include "core/domain/Symptoms.h"
 #include "core/procedure/Paths.h"
@@ -75,6 +76,9 @@ void readLists(JsonReader& in, NodeSelf& self)
         for (const QString& text : in.strings(key).mid(0, kPolledListMax)) {
             self.conditions.push_back({QStringLiteral("reported"), severity, polledText(text)});
         }
+    }
+    for (const QString& text : in.strings("cleanup").mid(0, kPolledListMax)) {
+        self.conditions.push_back({kCleanupTaskNote, Severity::Info, polledText(text)});
     }
 }
 
@@ -285,7 +289,7 @@ const QStringList& pollFields()
         QStringLiteral("instance,cluster,member,ready,reason,version,leader,roles,voters,services,"
                        "warnings,errors,rebootNeeded,updatesAvailable,facts,unknown,kind,members,"
                        "votersReady,owns,serving,servingReason,canTakeOver,takeOverReason,peers,"
-                       "agree,needsOwner,problems,figures,symptoms,components,words")
+                       "agree,needsOwner,problems,figures,symptoms,components,words,cleanup")
             .split(u',');
     return fields;
 }

@@ -28,7 +28,7 @@ expect_recorded() { # pattern
 start_logical() {
   start_lab 3 patroni
   find_roles
-  configure '{"ignore_slots": [{"type": "logical"}], "postgresql": {"parameters": {"wal_level": "logical", "archive_mode": "on", "archive_command": "test ! -e /tmp/fails && while test -e /tmp/hangs; do sleep 1; done"}}}'
+  configure '{"ignore_slots": [{"type": "logical"}, {"name": "wal_archive"}], "postgresql": {"parameters": {"wal_level": "logical", "archive_mode": "on", "archive_command": "test ! -e /tmp/fails && while test -e /tmp/hangs; do sleep 1; done"}}}'
   await "the pending restarts" on_each "$hosts" 'curl -s 127.0.0.1:8008/patroni | grep pending_restart'
   on 1 "patronictl -c $config restart pg --force"
   trace switchover patronictl '*switchover*'
@@ -60,10 +60,22 @@ declare_permanent_slot() {
   await_healthy
 }
 
+# The cleanup tasks name exactly these slots, and each still exists.
+expect_left_slots() { # HOST:SLOT…
+  local slot
+  ctl status
+  expect_equal "the slots in the cleanup tasks" \
+    "$(sed -En 's/.*Cleanup task on (host-.): The [a-z]+ replication slot (\w+) .*/\1:\2/p' "$output" | xargs)" "$*"
+  for slot in "${@#host-}"; do
+    is_true "${slot%:*}" "exists (select from pg_replication_slots where slot_name = '${slot#*:}')" || fail "$slot was dropped"
+  done
+}
+
 # One consumer is there from the start. The other comes after the checks, and freezes with a full socket.
 stalled_consumers() {
   create_slot capture
   create_slot late
+  sql "$primary" "select pg_create_physical_replication_slot('wal_archive', true)"
   attach_consumer capture
   refused warnings-not-accepted "${switchover[@]}"
   expect_output 'would miss changes: capture, late'
@@ -79,6 +91,8 @@ stalled_consumers() {
   release switchover
   ctl_wait
   expect_output 'Logical consumers are disconnected .*"capture"'
+  expect_output "^Finished.*Cleanup task on host-$primary: The logical replication slot capture .*slot late .*slot wal_archive "
+  expect_left_slots "host-$primary:"{capture,late,wal_archive}
   expect_different "the primary" "$(lab leader)" "$primary"
   expect_pause_below "$pause_seconds_max"
   expect_no_false_interruption
@@ -95,6 +109,19 @@ stale_slot() {
   await "the tag" on "$primary" 'curl -s 127.0.0.1:8008/cluster | grep nofailover'
   refused warnings-not-accepted "${switchover[@]}"
   expect_output 'would miss changes: capture\.'
+
+  note "the tasks end when their advice is followed, from any database"
+  ctl status
+  grep -o "select pg_drop_replication_slot('[a-z_]*')" "$output" | sed 's/$/;/' |
+    lab run "$former" runuser -u postgres -- psql -v ON_ERROR_STOP=1 template1
+  expect_left_slots
+}
+
+# A single action moves the primary too.
+rebooted_primary() {
+  ctl node reboot "host-$primary" --yes --override logical-slots
+  await_status 0
+  expect_left_slots "host-$primary:capture"
 }
 
 restart_in_place() {
@@ -115,6 +142,7 @@ case_patroni_consumers() {
   part stalled_consumers
   part stale_slot
   part restart_in_place
+  part rebooted_primary
 }
 
 blocked_beforehand() {

@@ -94,6 +94,51 @@ test_patroni_successor() {
   prints c patroni_successor
 }
 
+test_patroni_slots_without_a_candidate() {
+  use_patroni
+  cat >>"$library/zz.sh" <<'STAND_INS'
+patroni_leads() { :; }
+postgres_rows() { echo capture; }
+postgres_carried_slots() { echo capture; }
+STAND_INS
+  listed="$(patroni_member a leader), $(patroni_member b replica)"
+  succeeds patroni_check_logical_slots
+  listed="$(patroni_member a leader), $(patroni_member b replica '"tags": {"nofailover": true}, ')"
+  refuses 'No replica can take over now.*: capture' patroni_check_logical_slots
+}
+
+# A crash leaves no line with FATAL.
+test_postgres_error_of_a_crash() {
+  use_patroni
+  cat >>"$library/zz.sh" <<'STAND_INS'
+journalctl() {
+  echo '[7] LOG:  startup process (PID 9) was terminated by signal 11: Segmentation fault'
+  echo '[7] LOG:  terminating any other active server processes'
+  echo '[7] LOG:  shutting down due to startup process failure'
+}
+postgres_setting() { :; }
+data=$work owner=0 unit=patroni
+STAND_INS
+  prints 'startup process (PID 9) was terminated by signal 11: Segmentation fault' postgres_error
+}
+
+test_patroni_left_slots() {
+  use_patroni
+  echo "data=$work" >>"$library/zz.sh"
+  idle='Idle=logical:capture physical:barman physical:absent'
+  while IFS='|' read -r left config; do
+    printf %s "$config" >patroni.dynamic.json
+    prints "Left=$left" patroni_note_left_slots "$idle"
+  done <<'CASES'
+logical:capture|
+logical:capture|{"ignore_slots": [{"type": "logical"}, {"database": "shop"}]}
+|{"slots": {"capture": {"type": "logical"}}}
+physical:barman|{"ignore_slots": [{"name": "barman"}], "slots": {"capture": {"type": "logical"}}}
+logical:capture physical:absent|{"ignore_slots": [{"type": "physical"}], "slots": {"barman": {"type": "physical"}}}
+logical:capture physical:barman physical:absent|{"postgresql": {"use_slots": false}, "slots": {"capture": {"type": "logical"}}}
+CASES
+}
+
 # The service's user can write only to the folder "open".
 test_patroni_parameter_paths() {
   use_definition patroni <<'STAND_INS'

@@ -74,7 +74,7 @@ QString afterwardsText(const run::RunView& view, bool isAnotherActive)
     if (view.nodeOut) {
         return RunPage::tr("Make sure that %1 returns to service.").arg(view.nodeOut->value);
     }
-    return view.phase == run::RunPhase::Succeeded ? RunPage::tr("No cleanup is needed.")
+    return view.phase == run::RunPhase::Succeeded ? QString()
                                                   : RunPage::tr("If any work remains, plan again.");
 }
 
@@ -215,10 +215,12 @@ ProblemCard::Content waitCard(const run::RunView& view, TimePoint now)
                 sentences({view.advice.translated()})};
     }
     if (const Text overdue = service::overdueText(view, now); !overdue.isEmpty()) {
-        const auto limit = run::currentStep(view)->limitAt;
+        const run::StepView& step = *run::currentStep(view);
+        const auto limit = step.limitAt;
         return {.glyph = Glyph::Triangle,
                 .tone = Tone::Warn,
                 .title = overdue.translated(),
+                .quote = step.heldUpBy.translated(),
                 .text = limit ? RunPage::tr("The run waits until %1, and then asks you what to do.")
                                     .arg(sensibleTimeText(*limit, now))
                               : QString()};

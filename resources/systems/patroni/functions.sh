@@ -49,6 +49,12 @@ patroni_listener() {
   patroni_option "$1" | sed -E 's/,.*:/:/; s/^(0\.0\.0\.0|\*)?(:[0-9]+)?$/127.0.0.1\2/; s/^\[?::\]?:/[::1]:/'
 }
 
+# Prints the section of the configuration that names Patroni's store.
+patroni_store_name() {
+  printf '%s\n' "$configuration" | sed -En 's/^(etcd3?|consul|zookeeper|exhibitor|kubernetes|raft)\..*/\1/p' | sort |
+    head -n 1
+}
+
 # Prints the URL and files with which the REST API answers, or else the likeliest ones.
 patroni_connect() (
   served=$(patroni_file restapi.certfile) \
@@ -180,8 +186,7 @@ patroni_facts() (
         ;;
     esac
     configuration=$(patroni_configuration "$pid" "$file")
-    dcs=$(printf '%s\n' "$configuration" |
-      sed -En 's/^(etcd3?|consul|zookeeper|exhibitor|kubernetes|raft)\..*/\1/p' | sort | head -n 1)
+    dcs=$(patroni_store_name)
     urls=$(printf '%s\n' "$configuration" | sed -En 's/^etcd3?\.(hosts?|hosts\.[0-9]+|url|proxy)=//p' |
       tr -s "\"', " '\n' |
       sed -E "/^[][]?\$/d; s|[^/]*@||; s|/\$||; /:[0-9]+\$/!s/\$/:2379/
@@ -496,6 +501,11 @@ patroni_service() {
   waiting="from pg_stat_activity where wait_event = 'SyncRep' and query_start < now() - interval '$stuck_seconds s'"
   clients="(select count(*) from pg_stat_activity
     where backend_type = 'client backend' and application_name <> 'quorate')"
+  # PostgreSQL 17 and the extension pg_failover_slots advance a replica's slots by themselves.
+  idle_slots="(select string_agg(slot_type || ':' || slot_name, ' ' order by slot_name) from pg_replication_slots s
+    where pg_is_in_recovery() and not active and not temporary and restart_lsn is not null
+      and to_jsonb(s) ->> 'synced' is distinct from 'true'
+      and not exists (select from pg_stat_activity where backend_type like 'pg_failover_slots%'))"
   facts=$(postgres_query "select unnest(array['Standbys=' || current_setting('synchronous_standby_names'),
     'Commit=' || current_setting('synchronous_commit'), 'ReadOnly=' || current_setting('default_transaction_read_only'),
     'Synchronous=' || (select count(*) from pg_stat_replication where sync_state in ('sync', 'quorum')),
@@ -503,12 +513,14 @@ patroni_service() {
       - $clients,
     'Standby=' || pg_is_in_recovery(), 'Clients=' || $clients, 'Limit=' || current_setting('max_connections'),
     'Fresh=' || (pg_last_xact_replay_timestamp() > now() - interval '$fresh_seconds s'),
+    'Idle=' || $idle_slots,
     'Waiting=' || (select min(pid) $waiting)])") ||
     {
       [ -e "$data/postmaster.pid" ] || printf '%s\n' "Error=$(postgres_error)"
       exit 1
     }
   printf '%s\n' "$facts"
+  each_line "$facts" patroni_note_left_slots
   case $facts in
     *Waiting=[0-9]*)
       sleep "$stuck_seconds"
@@ -529,6 +541,7 @@ postgres_error() (
     grep -vE \
       'the database system is|terminating |connection to|could not (connect|receive|send)|authentication|no pg_hba' |
     awk '/LOG: +(invalid|unrecognized|syntax error|could not bind)/ { detail = $0; sub(/.*LOG: +/, ": ", detail) }
+      /LOG: .* was terminated by signal / { error = $0; sub(/.*LOG: +/, "", error) }
       sub(/.*(FATAL|PANIC|CRITICAL)(: +|,[0-9A-Z]*,)/, "") { error = $0 detail; detail = "" }
       END { print substr(error, 1, 400) }'
 )

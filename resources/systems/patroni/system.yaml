@@ -197,6 +197,9 @@ poll:
                   (select($leads) | $voters[] | select(.reply and (.healthy | not)) | "The etcd member \(.url) does not report itself healthy to \($node)."),
                   (select($leads and $voters == []) | if $settings.dcs != "etcd" then "The quorum of \($settings.dcs) is not verified."
                    else "etcd does not list its members, so they are not verified: \(.voters | why)." end)],
+       cleanup: [$sql.Left // "" | scan("(\\w+):(\\w+)") as [$type, $slot]
+                 | select($type == "logical" or ($members != [] and all($members[]; .name | ascii_downcase | gsub("[-.]"; "_") != $slot)))
+                 | "The \($type) replication slot \($slot) has no consumer on this replica, and keeps WAL that can fill the disk. Unless its consumer will return here, run on this node: select pg_drop_replication_slot('\($slot)')"],
        errors: [(select($leads and $incomplete) | $unlisted),
                 (select($delayed and $database == null) | $status.tags | select(.nofailover or .noloadbalance or (.failover_priority // 1) <= 0 | not)
                  | "This delayed replica could be promoted. Give it the tag nofailover.")]}

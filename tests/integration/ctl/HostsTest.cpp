@@ -273,8 +273,10 @@ discover:
   answers: {file: {run: 'echo discovery >>"$HOST/events"; cat "$HOST/configuration"', as: pairs}}
   jq: '{found: true, settings: .file.pairs}'
 poll:
-  answers: {started: {run: 'cat "$HOST/started"'}}
-  jq: '{ready: true, version: "1.0", member: $node, instance: "\($node)\(.started.text)"}'
+  answers: {started: {run: 'cat "$HOST/started"'}, left: {run: 'cat "$HOST/left"'}}
+  jq: |
+    {ready: true, version: "1.0", member: $node, instance: "\($node)\(.started.text)",
+     cleanup: [.left.text | select(. != "")]}
 preflight:
   port:
     title: The port is usable
@@ -342,6 +344,30 @@ TEST_F(CtlRestart, aWarningOfAHostCheckIsInThePlanAndMustBeAccepted)
     EXPECT_EQ((hosts.read("a/events") + hosts.read("b/events")).count("restart"), 0);
     call("upgrade --plan ~/plan.yaml --yes --accept unsaved");
     EXPECT_EQ((hosts.read("a/events") + hosts.read("b/events")).count("restart"), 2);
+}
+
+TEST_F(CtlRestart, aRunThatHasBegunIsNotAskedAboutANewWarning)
+{
+    hosts.write("edit", R"(for host in a b; do echo port=0 >"$HOST/../$host/configuration"; done)");
+    call(kRestart, 1);
+    hosts.write("edit", "");
+    for (const QByteArray host : {"a", "b"}) {
+        hosts.write(host + "/configuration", "port=1\n");
+        hosts.write(host + "/unsaved", "The queue would be lost.");
+    }
+    call("run resume");
+    EXPECT_EQ((hosts.read("a/events") + hosts.read("b/events")).count("restart"), 2);
+}
+
+TEST_F(CtlRestart, whatARunLeavesOnAHostIsInItsResultAndLastsUntilItIsRemoved)
+{
+    hosts.write("edit", R"(printf 'Drop the queue' >"$HOST/../b/left")");
+    const auto namesTask = testing::HasSubstr("Cleanup task on b: Drop the queue");
+    EXPECT_THAT(printed(kRestart), namesTask);
+    EXPECT_THAT(printed("run show"), namesTask);
+    EXPECT_THAT(printed("status"), namesTask);
+    hosts.write("b/left", "");
+    EXPECT_THAT(printed("status"), testing::Not(namesTask));
 }
 
 TEST_F(CtlHosts, aRunLimitsWhatCanBeEdited)

@@ -535,7 +535,9 @@ TEST_F(RunPageTest, AnOverdueStepIsAWarningThatLeadsToItsOutput)
     const auto* card = find<ProblemCard>("runAttention");
     EXPECT_FALSE(card->isVisible());
     step.busySince = fixtures::sceneTime() - Seconds(51);
+    step.heldUpBy = u"node-2 is not ready: PostgreSQL keeps crashing"_qs;
     runs.update(view);
+    EXPECT_EQ(card->content().quote, step.heldUpBy.english());
     EXPECT_EQ(card->content().tone, Tone::Warn);
     EXPECT_TRUE(card->content().title.endsWith(u"51 s instead of 20 s"));
     EXPECT_FALSE(find<QLabel>("runMeta")->text().contains(u"left"));

@@ -71,11 +71,10 @@ patroni_check_files() {
 patroni_check_modules() (
   python=$(program_interpreter "$program")
   case $python in /*python*) ;; *) exit 0 ;; esac
-  store=$(printf '%s\n' "$configuration" |
-    sed -En 's/^(etcd3?|consul|zookeeper|exhibitor|kubernetes|raft)\..*/.\1/p' | sort | head -n 1)
+  store=$(patroni_store_name)
   said=$("$@" "$python" -Bc "import os, sys
 sys.path[0] = os.path.dirname(os.path.realpath(sys.argv[1]))
-import patroni.api, patroni.dcs$store, patroni.ha, patroni.log, patroni.postgresql, patroni.watchdog.linux
+import patroni.api, patroni.dcs${store:+.$store}, patroni.ha, patroni.log, patroni.postgresql, patroni.watchdog.linux
 print('loaded')" "$program" 2>&1) || true
   case $said in
     *loaded) ;;

@@ -72,19 +72,25 @@ postgres_is_stopping() {
   [ -n "$postmaster" ] && [ -d "/proc/$postmaster" ]
 }
 
-# Prints "PID TITLE" for each process of the $postmaster.
-postgres_processes() (
-  for child in $(process_children "$postmaster"); do
+# PID… Prints "PID TITLE" for each of these processes of PostgreSQL.
+postgres_titles() (
+  for child; do
     title=$(tr '\0' ' ' 2>/dev/null <"/proc/$child/cmdline" | sed -E 's/^postgres: ([^ ]*: )?//; s/ +$//')
     ! grep -qs '^State:.T' "/proc/$child/status" || title="$title, suspended until \"kill -CONT $child\""
     [ -z "$title" ] || printf '%s\n' "$child $title"
   done
 )
 
+# shellcheck disable=SC2046 # numbers
+postgres_processes() { postgres_titles $(process_children "$postmaster"); }
+
 postgres_check_suspended() (
   postgres_is_up || not_applicable
   postmaster=$(observe head -n 1 "$data/postmaster.pid") || exit
-  suspended=$(observe postgres_processes | grep ', suspended until ') || exit 0
+  children=$(observe process_children "$postmaster") || exit
+  # shellcheck disable=SC2046,SC2086 # numbers
+  suspended=$(postgres_titles $(grep -ls '^State:.T' $(printf '/proc/%s/status\n' $children) | cut -d / -f 3))
+  [ -n "$suspended" ] || exit 0
   die "The stop would wait for: $(postgres_client_list "$suspended")."
 )
 

@@ -3,8 +3,11 @@
 # shellcheck shell=sh disable=SC2154,SC2015,SC2030,SC2031
 
 # URL. Prints the furthest position in the write-ahead log that this member has, and the one that it has applied.
-patroni_positions() {
-  patroni_api -f --url "$1/patroni" | json_flatten | awk -F = '
+patroni_positions() { patroni_api -f --url "$1/patroni" | json_flatten | patroni_positions_in; }
+
+# The same for the flattened status on standard input.
+patroni_positions_in() {
+  awk -F = '
     $1 ~ /^xlog\..*location$/ && $2 + 0 > furthest + 0 { furthest = $2 }
     $1 ~ /^xlog\.(replayed_)?location$/ { applied = $2 }
     END { print furthest + 0 ? furthest : 0, applied + 0 ? applied : 0 }'
@@ -36,6 +39,8 @@ patroni_candidates() (
 patroni_judge_candidate() (
   default_lag_bytes=1048576
   patroni_followers "$endpoint" | grep -qxFe "$3" || die "$3 does not stream from the primary."
+  # The primary is asked first, so that what it writes meanwhile does not count as lag.
+  primary=$(patroni_positions "$endpoint")
   status=$(patroni_api -f --url "$1/patroni" 2>/dev/null) || die "Patroni on $3 does not respond."
   status=$(printf '%s\n' "$status" | json_flatten)
   ! printf '%s\n' "$status" | grep -qx watchdog_failed=true || die "$3 cannot use its required watchdog."
@@ -43,8 +48,7 @@ patroni_judge_candidate() (
   patroni_in_sync "$1" || die "$3 is more than $max_lag behind."
   bytes_max=$(patroni_ask config | value_of maximum_lag_on_failover | grep -x '[0-9][0-9]*') ||
     bytes_max=$default_lag_bytes
-  primary=$(patroni_positions "$endpoint")
-  replica=$(patroni_positions "$1")
+  replica=$(printf '%s\n' "$status" | patroni_positions_in)
   [ $((${primary% *} - ${replica% *})) -le "$bytes_max" ] || die "$3 is more than maximum_lag_on_failover behind."
   [ ! -x "$bin/pg_isready" ] || postgres_accepts "$2" 2 >/dev/null || die "$3 accepts no connections at $2."
 )
@@ -94,37 +98,6 @@ patroni_check_successor() {
   fi
   patroni_successor
 }
-
-# HOST:PORT PERMANENT-SLOTS. Prints the logical slots that this replica keeps up to date. A former primary may still
-# have a stale slot of the same name. If the replica admits no query from here, Patroni's configuration is believed.
-postgres_carried_slots() (
-  query="select slot_name from pg_replication_slots s where slot_type = 'logical' and not temporary
-    and to_jsonb(s) ->> 'conflicting' is distinct from 'true' and to_jsonb(s) ->> 'wal_status' is distinct from 'lost'
-    and (slot_name = any (string_to_array('$2', ' ')) or to_jsonb(s) ->> 'synced' = 'true'
-      or exists (select from pg_stat_activity where backend_type like 'pg_failover_slots%'))"
-  postgres_ask_member "$1" superuser false "$query" 2>/dev/null ||
-    postgres_ask_member "$1" replication false "$query" 2>/dev/null ||
-    echo "$2" | tr ' ' '\n'
-)
-
-# The successor is chosen only at the switchover, so every candidate must have each slot.
-patroni_check_logical_slots() (
-  patroni_leads || not_applicable
-  patroni_needs_database
-  slots=$(postgres_rows "select slot_name::text from pg_replication_slots s
-    where slot_type = 'logical' and not temporary and to_jsonb(s) ->> 'wal_status' is distinct from 'lost'") || exit
-  [ -n "$slots" ] || exit 0
-  config=$(observe patroni_ask config)
-  permanent=$(printf '%s\n' "$config" | sed -En 's/^(permanent_(replication_)?)?slots\.([a-z0-9_]+)\.plugin=.*/\3/p' |
-    paste -sd ' ')
-  [ "$(printf '%s\n' "$config" | value_of postgresql.use_slots)" != false ] || permanent=''
-  lost=$(patroni_candidates | while read -r _ _ _ address _; do
-    printf '%s\n' "$slots" | grep -vxFe "$(postgres_carried_slots "$address" "$permanent")" || true
-  done | sort -u | paste -sd , | sed 's/,/, /g')
-  [ -z "$lost" ] ||
-    die "The new primary would lack these logical replication slots, so their consumers would miss changes: $lost." \
-      "Drop any that remain on this node afterwards, or they keep WAL until its disk is full."
-)
 
 # RANK. Another member leads, and those up to this rank follow it, directly or in a cascade.
 patroni_settled() (
