@@ -6,9 +6,15 @@
 namespace quorate::run {
 namespace {
 
-constexpr Millis kUnwatchedMin = Seconds(3);    ///< starting or moving the probe takes less
 constexpr Millis kResultsDelay = Seconds(10);   ///< until a run's results are in its journal
 constexpr double kInterruptionWidthMin = 0.004; ///< keeps it visible in a long run
+
+constexpr Millis kTenth{100};
+
+QString tenthsText(Millis duration)
+{
+    return QStringLiteral("%1 s").arg(std::chrono::duration<double>(duration).count(), 0, 'f', 1);
+}
 
 Text subjectOf(const ProbeRecord& probe)
 {
@@ -59,6 +65,23 @@ Text noDataReasonText(const ProbeRecord& probe)
                : Text::tr("The probe had no result: %1").arg(probe.noDataReason);
 }
 
+/// Whether an interruption may have lasted longer than the longest that was measured, because the
+/// probe did not see it begin or end.
+bool mayBeLonger(const ProbeRecord& probe)
+{
+    const Millis measured = probe.longestInterruption() + kTenth;
+    TimePoint servedUntil = probe.spans.front().from;
+    bool hasFailed = false;
+    for (const ProbeSpan& span : probe.spans) {
+        if (span.isServed && hasFailed && span.from - servedUntil > measured) {
+            return true;
+        }
+        hasFailed = !span.isServed;
+        servedUntil = span.isServed ? span.until : servedUntil;
+    }
+    return hasFailed || !probe.spans.front().isServed;
+}
+
 Text verdictOn(const ProbeRecord& probe, bool hasGaps)
 {
     if (std::ranges::none_of(probe.spans, &ProbeSpan::isServed)) {
@@ -69,11 +92,10 @@ Text verdictOn(const ProbeRecord& probe, bool hasGaps)
     if (longest == Millis(0)) {
         return verdict;
     }
-    const double seconds = std::chrono::duration<double>(longest).count();
-    return Text::tr("%1; the longest interruption was %2")
-        .arg(verdict, longest < std::chrono::minutes(2)
-                          ? QStringLiteral("%1 s").arg(seconds, 0, 'f', 1)
-                          : toDurationText(longest));
+    return (mayBeLonger(probe) ? Text::tr("%1; the longest interruption was at least %2")
+                               : Text::tr("%1; the longest interruption was %2"))
+        .arg(verdict,
+             longest < std::chrono::minutes(2) ? tenthsText(longest) : toDurationText(longest));
 }
 
 } // namespace
@@ -99,10 +121,7 @@ Availability availabilityOf(const RunView& view, TimePoint now)
         return std::clamp(double(part.count()) / double(whole.count()), 0.0, 1.0);
     };
     Availability out;
-    const Millis gapMin = probe.noDataReason.isEmpty() ? kUnwatchedMin : Millis(0);
-    const auto addGap = [&out, gapMin](Millis gap) {
-        out.unwatched += gap < gapMin ? Millis(0) : gap;
-    };
+    const auto addGap = [&out](Millis gap) { out.unwatched += std::max(gap, Millis(0)); };
     TimePoint reached = start;
     for (const ProbeSpan& span : probe.spans) {
         addGap(span.from - std::exchange(reached, span.until));
@@ -119,7 +138,8 @@ Availability availabilityOf(const RunView& view, TimePoint now)
                                       : Text::tr("They were already failing at the first test"),
          lastFailureText(probe),
          hasGaps ? Text::tr("There is no data for %1 of the run")
-                       .arg(toDurationText(std::max<Millis>(out.unwatched, Seconds(1))))
+                       .arg(out.unwatched < Seconds(1) ? tenthsText(std::max(out.unwatched, kTenth))
+                                                       : toDurationText(out.unwatched))
                  : Text(),
          hasGaps ? noDataReasonText(probe) : Text()});
     return out;

@@ -53,21 +53,22 @@ protected:
 TEST_F(ProbedRun, ABriefInterruptionIsMeasured)
 {
     EXPECT_THAT(sentenceAfter(false, Seconds(1)),
-                testing::MatchesRegex("Reads from a test client on node-.* were served; "
-                                      "the longest interruption was 1.. s."));
+                testing::MatchesRegex("Reads from a test client on node-.* were interrupted; "
+                                      "the longest interruption was 1.. s. "
+                                      "There is no data for 0.. s of the run."));
 }
 
 TEST_F(ProbedRun, AGapDoesNotDenyAnInterruption)
 {
     EXPECT_THAT(sentenceAfter(false, Seconds(1), Seconds(10)),
                 testing::ContainsRegex(
-                    "were interrupted; the longest interruption was 1.. s. There is no data"));
+                    "interrupted; the longest interruption was at least 1.. s. There is no data"));
 }
 
 TEST_F(ProbedRun, AFailureHasItsReason)
 {
     reason = u"No primary"_qs;
-    EXPECT_THAT(sentenceAfter(false, Seconds(4)), testing::EndsWith("Last failure: No primary."));
+    EXPECT_THAT(sentenceAfter(false, Seconds(4)), testing::HasSubstr("Last failure: No primary."));
 }
 
 TEST_F(ProbedRun, EvenOneStarvedAttemptIsNeitherServedNorAnInterruption)
@@ -233,6 +234,47 @@ TEST(Availability, AnInterruptedRunHasNoResultsOnTheWay)
     view.probe = {u"Reads"_qs, {{at(0), at(5)}}};
     view.gaps = {{at(5)}};
     EXPECT_EQ(run::availabilityOf(view, at(22)).unwatched, Seconds(17));
+}
+
+/// Each "s" is a second that was served, each "f" one that failed, and each "-" a gap.
+std::string sentenceFor(const std::string& seconds, Millis gap)
+{
+    run::RunView view;
+    view.probe.title = u"Reads"_qs;
+    TimePoint at{};
+    view.startedAt = at;
+    for (const char second : seconds) {
+        const TimePoint from = std::exchange(at, at + (second == '-' ? gap : Seconds(1)));
+        if (second != '-') {
+            view.probe.add({view.probe.title, {{from, at, second == 's'}}});
+        }
+    }
+    view.endedAt = at;
+    return run::availabilityOf(view, at).sentence.english().toStdString();
+}
+
+TEST(Availability, NeverCallsATimeWithoutDataServed)
+{
+    EXPECT_THAT(sentenceFor("sss", {}), testing::EndsWith("were served throughout."));
+    EXPECT_THAT(sentenceFor("sfs", {}), testing::HasSubstr("were served; the longest"));
+    for (const char* seconds : {"-sss", "s-ss", "sss-", "s-sfs", "-sfs", "sfs-"}) {
+        for (const Millis gap : {Millis(1), Millis(400), Millis(2999), Millis(60'000)}) {
+            const std::string sentence = sentenceFor(seconds, gap);
+            EXPECT_THAT(sentence, testing::Not(testing::ContainsRegex("served( throughout|;)")));
+            EXPECT_THAT(sentence, testing::HasSubstr("There is no data for"));
+        }
+    }
+    EXPECT_THAT(sentenceFor("s-s", Millis(400)), testing::HasSubstr("no data for 0.4 s"));
+}
+
+TEST(Availability, AnInterruptionWhoseBeginningOrEndWasNotSeenIsALowerBound)
+{
+    for (const char* seconds : {"sfff-s", "s-fffs", "sff-fs", "sfff", "fffs", "sfffsf-s"}) {
+        EXPECT_THAT(sentenceFor(seconds, Seconds(60)), testing::HasSubstr("was at least 3.0 s"));
+    }
+    for (const char* seconds : {"sfffs", "s-sfffs-"}) {
+        EXPECT_THAT(sentenceFor(seconds, Seconds(60)), testing::HasSubstr("was 3.0 s"));
+    }
 }
 
 TEST(Availability, SaysThatAnOutageBeganBeforeTheProbe)
