@@ -14,6 +14,7 @@ q_untaken_max=20
 q_slow_ticks=80 # An earlier failure is an answer, not a client's timeout.
 q_sample_interval=0.1
 q_samples_enough=5
+q_reason_bytes_max=4000
 
 # Sets $q_now, and $q_ticks to the same in hundredths of a second.
 read_clock() {
@@ -77,7 +78,9 @@ attempt() {
   q_result=served
   q_reason=''
   [ "$q_status" != 0 ] || return 0
-  q_reason=$(awk 'NF { last = $0 } END { print substr(last, 1, 300) }' "$q_dir/output")
+  # Quorate hides secrets only if they are whole, so a line is never cut here.
+  q_reason=$(LC_ALL=C awk -v max="$q_reason_bytes_max" 'NF { last = $0 }
+    END { print (length(last) > max ? "The last line of output is too long to show." : last) }' "$q_dir/output")
   q_result=$(judge_failure)
 }
 

@@ -155,6 +155,26 @@ TEST_F(LocalHosts, AProbeScriptSaysWhatItSaw)
     }
 }
 
+TEST_F(LocalHosts, AProbeShowsNoPartOfASecretWhereItsLineIsCut)
+{
+    for (const auto& [padding, reason] :
+         {std::pair(290, std::string(290, '0') + "***" + std::string(7, '0')),
+          std::pair(3990, std::string("The last line of output is too long to show."))}) {
+        replies = {"hunter2-hunter2"};
+        const auto platform =
+            open(definitionWithProbe("run: 'printf %0" + QByteArray::number(padding)
+                                     + R"(d%s%020d 0 "$password" 0; exit 1')")
+                 + "\nsettings: [{id: password, secret: true}]\n");
+        Attempts attempts;
+        ASSERT_TRUE(test::waitUntil([&] {
+            collectProbe(*platform, attempts);
+            return !attempts.empty();
+        }));
+        collectProbe(*platform, attempts, true);
+        EXPECT_EQ(attempts.front().reason.english().toStdString(), reason);
+    }
+}
+
 TEST_F(Direct, BareCommandsAreSentAsTheyAreAndTakeOnlyPlainValues)
 {
     const auto platform =

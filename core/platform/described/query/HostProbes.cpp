@@ -13,6 +13,7 @@ namespace {
 constexpr Millis kAttemptMax = Seconds(2); ///< as in resources/node/probe.sh
 /// If the next attempt comes later than this, the host has stood still.
 constexpr Millis kResultLifeMax = Seconds(3);
+constexpr qsizetype kReasonMax = 300;
 
 Millis uptimeIn(const QByteArray& seconds)
 {
@@ -24,7 +25,8 @@ void addAttempt(HostProbes::Attempts& attempts, const QByteArrayList& words, Tim
                 const NodeId& source, const Secrets& secrets)
 {
     const QByteArray& result = words[0];
-    const QString said = QString::fromUtf8(secrets.redacted(words.mid(3).join(' '))).trimmed();
+    const QString said =
+        QString::fromUtf8(secrets.redacted(words.mid(3).join(' '))).trimmed().left(kReasonMax);
     const Text starved = Text::tr("%1 was too busy").arg(source.value);
     const TimePoint from = bootedAt + uptimeIn(words[1]);
     const TimePoint until = bootedAt + uptimeIn(words[2]);
