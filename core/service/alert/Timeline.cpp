@@ -127,9 +127,29 @@ void Timeline::look(const ClusterId& id)
         seeNonVoters(*status);
     }
     seeLeader(*status);
-    if (const auto seen = seenOf(*status);
-        seen && !isPlannedTrouble(*service, m_runs, m_clock.now())) {
-        see({id, {}}, status->identity.name, {}, *seen);
+    seeCluster(*service);
+}
+
+/// An interruption that outlasts its excuse, such as a handover, counts from its beginning.
+void Timeline::seeCluster(const ClusterService& service)
+{
+    const StatusPtr status = service.status();
+    const auto seen = seenOf(*status);
+    if (!seen) {
+        return;
+    }
+    const TimePoint now = m_clock.now();
+    const Key key{status->identity.id, {}};
+    Known& known = m_known[key];
+    if (!states::cutsUsersOff(seen->state) || now - known.excusedUntil > kUnobservedMax) {
+        known.excusedSince.reset();
+    }
+    if (!isPlannedTrouble(service, m_runs, now)) {
+        see(key, status->identity.name, {}, *seen);
+        known.excusedSince.reset();
+    } else if (states::cutsUsersOff(seen->state)) {
+        known.excusedSince = known.excusedSince.value_or(now);
+        known.excusedUntil = now;
     }
 }
 
@@ -362,7 +382,7 @@ void Timeline::see(const Key& key, const QString& name, const QString& version, 
             return;
         }
         store::Incident incident{.cluster = key.first,
-                                 .at = known.doubtSince.value_or(now),
+                                 .at = known.doubtSince.value_or(known.excusedSince.value_or(now)),
                                  .knownUntil = known.last.at,
                                  .node = key.second,
                                  .name = name,

@@ -53,6 +53,9 @@ private:
         TimePoint keptAt{};
         std::optional<TimePoint> doubtSince{}; ///< when it became unreachable
         std::optional<Outage> outage{};        ///< the ongoing outage
+        // While users are cut off, but a run accounts for that.
+        std::optional<TimePoint> excusedSince{};
+        TimePoint excusedUntil{};
     };
     struct Order {
         Text what{};
@@ -67,6 +70,7 @@ private:
         TimePoint seenAt{};
         bool wasMissing = false; ///< a status since then had no leader that serves
     };
+    void seeCluster(const ClusterService& service);
     void seeLeader(const ClusterStatus& status);
     void dropRemovedClusters(); ///< as the store does
     void look(const ClusterId& id);

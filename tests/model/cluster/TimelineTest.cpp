@@ -344,6 +344,39 @@ TEST_F(Watched, AReplicaThatPausesInASwitchoverIsPlannedUnlessThatLasts)
         << "the node and the rule";
 }
 
+TEST_F(Watched, AnOutageAfterAHeldUpHandoverCountsFromItsBeginning)
+{
+    auto run = fixtures::runAtNodeTwo();
+    run.nodeOut.reset();
+    run::StepView& step = run.steps.front();
+    step.command = text("switchover");
+    step.attempts = 1;
+    step.startedAt = clock.now();
+    step.endedAt.reset();
+    runs.add(run);
+    auto identity = run.cluster;
+    identity.rules = {{.kind = AvailabilityRule::Kind::ExactlyOne, .role = text("primary")}};
+    auto nodes = threeNodes();
+    const auto poll = [&] {
+        clock.advance(Seconds(5));
+        clusters.at(0).setStatus(fixtures::makeStatus(identity, nodes, clock.now()));
+    };
+    poll();
+    nodes[0].leader = false;
+    poll();
+    const TimePoint began = clock.now();
+    while (clock.now() < began + Seconds(25)) {
+        poll();
+    }
+    ASSERT_TRUE(outages().empty()) << "a handover is no incident";
+    run.phase = run::RunPhase::Paused;
+    run.attention.emplace().code = text("operation-failed");
+    runs.update(run);
+    poll();
+    ASSERT_EQ(outages().size(), 1U);
+    EXPECT_EQ(outages().at(0).start, began);
+}
+
 TEST_F(Watched, ASilenceThatNoStepExplainsIsUnplannedAndAnIssue)
 {
     auto run = fixtures::runAtNodeTwo();
