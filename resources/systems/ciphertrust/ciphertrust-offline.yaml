@@ -49,7 +49,7 @@ values:
 
 obligations:
   - {id: audit-store, title: "Audit records are not written to the database (ENABLE_RECORDS_DB_STORE is false)"}
-  - {id: clients, title: The clients of the cluster are stopped}
+  - {id: clients, title: Make sure that the clients of the cluster run again}
 
 checks:
   - {id: all-nodes-ready, cure: "Repair or rejoin the nodes that are not ready, and remove obsolete members."}

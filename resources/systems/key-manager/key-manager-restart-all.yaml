@@ -15,7 +15,7 @@ parameters:
   - {id: stabilisation, type: duration, title: How long all servers must stay healthy at the end (at least 10 s), default: 1 min}
 
 obligations:
-  - {id: programs, title: All programs of supervisord are stopped}
+  - {id: programs, title: Make sure that the programs of supervisord run again}
 
 checks: [no-foreign-work, {id: mixed-versions, severity: error, cure: Finish the upgrade or roll it back.}]
 

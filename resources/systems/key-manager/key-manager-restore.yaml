@@ -20,7 +20,7 @@ parameters:
   - {id: stabilisation, type: duration, title: How long all servers must stay healthy at the end (at least 10 s), default: 1 min}
 
 obligations:
-  - {id: programs, title: All programs of supervisord are stopped}
+  - {id: programs, title: Make sure that the programs of supervisord run again}
   - {id: data, title: The restore may be incomplete}
 
 checks: [no-foreign-work]

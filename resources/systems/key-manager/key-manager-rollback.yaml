@@ -25,7 +25,7 @@ parameters:
   - {id: stabilisation, type: duration, title: How long all servers must stay healthy at the end (at least 10 s), default: 1 min}
 
 obligations:
-  - {id: programs, title: All programs of supervisord are stopped}
+  - {id: programs, title: Make sure that the programs of supervisord run again}
   - {id: versions, title: The servers and the database may differ in version}
   - {id: limit, title: "Maximum processes is 0 in the restored database, so no jobs run"}
 

@@ -37,14 +37,14 @@ values:
 
 obligations:
   - id: tectia
-    title: The Tectia SSH Server is stopped
+    title: Make sure that the Tectia SSH Server runs again
     if-connection-lost: >-
       Log in on the server's console or in your open terminal, run "service ssh-server-g3 start", and resume the run. Once
       Quorate has reconnected, run "service ssh-server-g3 stop" there again.
   - {id: limit, title: "Maximum processes is 0 (it was {max-processes})"}
-  - {id: back-end, title: The back-end services are stopped}
-  - {id: front-end, title: The front-end services are stopped}
-  - {id: programs, title: All programs of supervisord are stopped}
+  - {id: back-end, title: Make sure that the back-end services run again}
+  - {id: front-end, title: Make sure that the front-end services run again}
+  - {id: programs, title: Make sure that the programs of supervisord run again}
   - {id: versions, title: The servers and the database may differ in version}
 
 checks:

@@ -16,7 +16,7 @@ parameters:
   - {id: stabilisation, type: duration, title: How long all servers must stay healthy at the end (at least 10 s), default: 1 min}
 
 obligations:
-  - {id: stopped, title: The servers are stopped}
+  - {id: stopped, title: Make sure that the servers run again}
 
 checks: [no-foreign-work]
 

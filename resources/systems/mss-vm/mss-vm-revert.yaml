@@ -21,7 +21,7 @@ parameters:
   - {id: stabilisation, type: duration, title: How long all servers must stay healthy at the end (at least 10 s), default: 1 min}
 
 obligations:
-  - {id: power, title: The nodes are powered off}
+  - {id: power, title: Make sure that the nodes are powered on again}
 
 checks: [no-foreign-work]
 

@@ -99,6 +99,25 @@ TEST(ShippedStarts, AreCheckedForACrash)
     }
 }
 
+// A cleanup task stays in the banner until it is closed, even if somebody has started the service.
+TEST_F(SystemCheck, NoShippedCleanupTaskCallsAServiceStopped)
+{
+    int tasks = 0;
+    for (const auto& [id, shipped] : definitionFolders(folder.path())) {
+        for (const auto& procedure : readProcedures(*readDefinition(shipped).value())) {
+            for (const procedure::ObligationSpec& task : procedure.value().obligations) {
+                ++tasks;
+                for (const char* claim : {"stopped", "powered off", "not running", "shut down"}) {
+                    EXPECT_THAT(task.title.english().toStdString(),
+                                testing::Not(testing::HasSubstr(claim)))
+                        << id.toStdString();
+                }
+            }
+        }
+    }
+    EXPECT_GT(tasks, 0);
+}
+
 TEST_F(SystemCheck, TheTemplateHasNoMistakes)
 {
     EXPECT_EQ(report(createDefinition(folder.path(), u"own"_qs, {}).value(), folder.path()), "");
