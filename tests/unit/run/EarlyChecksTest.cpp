@@ -266,6 +266,22 @@ TEST_F(EarlyChecks, DoNotBeginInARunOfAnEarlierRelease)
     EXPECT_EQ(bench.state.stage, Stage::Preflight);
 }
 
+// Its plan had no such warning, so nobody could accept it.
+TEST_F(EarlyChecks, AResumedRunOfAnEarlierReleaseIsNotAskedAboutAWarningOfAHost)
+{
+    passed.checks = {{u"logical-slots"_s, u"The slots are carried over"_s, Severity::Warning,
+                      procedure::CheckOutcome::Failed, next, u"capture would be lost"_s, Text()}};
+    reachFirstInspection(EngineVersion::Verifies);
+    ASSERT_TRUE(bench.feed(event::Resumed{u"ops"_s}).accepted);
+    bench.feed(event::LeaseAnswered{false, std::optional<TimePoint>()});
+    ASSERT_TRUE(checksAgain());
+    serial = asked().value_or(effect::Inspect{}).serial;
+    answer(passed);
+    EXPECT_FALSE(checksAgain());
+    EXPECT_EQ(bench.current().node, next);
+    EXPECT_FALSE(bench.state.attention);
+}
+
 TEST_F(EarlyChecks, ALateAnswerIsAwaitedAndFollowedByAPoll)
 {
     reachFirstInspection();
