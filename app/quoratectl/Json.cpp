@@ -133,18 +133,6 @@ QJsonObject stepJson(const run::StepView& step)
     return out;
 }
 
-QJsonValue attentionJson(const std::optional<run::Attention>& attention)
-{
-    if (!attention) {
-        return QJsonValue::Null;
-    }
-    return QJsonObject{{QStringLiteral("code"), attention->code},
-                       {QStringLiteral("title"), attention->title.english()},
-                       {QStringLiteral("unharmed"), unharmedText(*attention).english()},
-                       {QStringLiteral("outage"), unservedText(*attention).english()},
-                       {QStringLiteral("next"), attention->next.english()}};
-}
-
 } // namespace
 
 QJsonValue timeOrNull(const std::optional<TimePoint>& time)
@@ -278,7 +266,7 @@ QJsonObject summaryOf(const run::RunSummary& view)
                     {QStringLiteral("versionUnverified"), view.isUnverified},
                     {QStringLiteral("securityFixBlocked"), view.hasBlockedFix},
                     {QStringLiteral("sentence"), run::outageFirst(view, view.sentence).english()},
-                    {QStringLiteral("attention"), attentionJson(view.attention)}};
+                    {QStringLiteral("attention"), run::attentionJson(view.attention)}};
     if (view.scheduledFor) {
         out[u"scheduledFor"] = toIso(*view.scheduledFor);
     }
@@ -361,7 +349,7 @@ QJsonObject stepLine(const run::RunView& view, TimePoint now)
         line[QStringLiteral("step")] = stepJson(*step);
     }
     if (view.attention) {
-        line[QStringLiteral("attention")] = attentionJson(view.attention);
+        line[QStringLiteral("attention")] = run::attentionJson(view.attention);
     }
     return line;
 }

@@ -127,18 +127,6 @@ QJsonObject votersJson(const run::RunView& view)
              })}};
 }
 
-QJsonValue attentionJson(const std::optional<run::Attention>& attention)
-{
-    if (!attention) {
-        return {};
-    }
-    return QJsonObject{{QStringLiteral("code"), attention->code},
-                       {QStringLiteral("title"), attention->title.english()},
-                       {QStringLiteral("unharmed"), unharmedText(*attention).english()},
-                       {QStringLiteral("outage"), unservedText(*attention).english()},
-                       {QStringLiteral("next"), attention->next.english()}};
-}
-
 QJsonObject momentJson(const Moment& moment)
 {
     return {{QStringLiteral("at"), toIso(moment.at)},
@@ -196,7 +184,7 @@ QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimeP
         {QStringLiteral("steps"), steps},
         {QStringLiteral("obligations"), arrayOf(view.obligations, obligationJson)},
         {QStringLiteral("acceptedWarnings"), arrayOf(acceptedWarnings(plan, view), warning)},
-        {QStringLiteral("attention"), attentionJson(view.attention)},
+        {QStringLiteral("attention"), run::attentionJson(view.attention)},
         {QStringLiteral("moments"), arrayOf(history.moments, momentJson)},
         {QStringLiteral("incidents"), arrayOf(history.incidents, incidentJson)}};
     if (!plan.ticket.isEmpty()) {

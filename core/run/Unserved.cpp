@@ -129,4 +129,16 @@ Text unharmedText(const Attention& stop)
     return stop.unserved && stop.reassures ? Text() : stop.unharmed;
 }
 
+QJsonValue attentionJson(const std::optional<Attention>& attention)
+{
+    if (!attention) {
+        return {};
+    }
+    return QJsonObject{{QStringLiteral("code"), attention->code},
+                       {QStringLiteral("title"), attention->title.english()},
+                       {QStringLiteral("unharmed"), unharmedText(*attention).english()},
+                       {QStringLiteral("outage"), unservedText(*attention).english()},
+                       {QStringLiteral("next"), attention->next.english()}};
+}
+
 } // namespace quorate::run

@@ -20,5 +20,7 @@ void noteUnserved(RunView& view, const procedure::Plan& plan, const RunState& st
 [[nodiscard]] Text outageFirst(const RunSummary& view, const Text& text);
 /// Attention::unharmed, unless it would play down an outage.
 [[nodiscard]] Text unharmedText(const Attention& stop);
+/// For reports and scripts; null without a stop.
+[[nodiscard]] QJsonValue attentionJson(const std::optional<Attention>& attention);
 
 } // namespace quorate::run

@@ -61,11 +61,13 @@ void UpdateWatch::askIfDue(const ClusterId& cluster)
         known.askedAt = {};
         return;
     }
+    if (known.isAsking || status->connection != ConnectionState::Connected) {
+        return;
+    }
     const QString states = hostStatesOf(*status);
     const QString mark = m_refreshMark ? m_refreshMark(cluster) : QString();
     const Millis interval = states == known.hostStates ? kUpdatesInterval : kUpdatesIntervalMin;
-    if (known.isAsking || status->connection != ConnectionState::Connected
-        || (mark == known.refreshMark && m_clock.now() - known.askedAt < interval)) {
+    if (mark == known.refreshMark && m_clock.now() - known.askedAt < interval) {
         return;
     }
     known.askedAt = m_clock.now();

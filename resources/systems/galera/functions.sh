@@ -44,7 +44,7 @@ is_stalled() {
 # recovers the position. A command that is not understood could hide any option.
 start_command() (
   unclear="The command of the service $unit is not understood, so the server's options are not known."
-  variables=$(unit_environment && observe systemctl show-environment | sed "s/=\$'\(.*\)'\$/=\1/") || exit
+  variables=$(unit_whole_environment) || exit
   words=$(unit_command "$variables")
   if printf '%s\n' "$words" | sed -n '1s|.*/||; 1,2p' | paste -sd ' ' | grep -qxE '(ba|da)?sh -c'; then
     script=$(printf '%s\n' "$words" | sed -n 3p)
