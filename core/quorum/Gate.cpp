@@ -107,11 +107,12 @@ bool isSeenWorker(const Evidence& evidence, const NodeId& node)
 bool isCordoned(const Known& node) { return node.answer && node.answer->self.cordoned; }
 
 /// Visits every voter except the one that is leaving and its batch. None matters to the repair of a
-/// node that is down.
+/// node that is down, nor can the others be ready while the only voter is down.
 template <typename Each>
 void forOthers(const Case& c, Each each)
 {
-    if (c.evidence.policy.repairs.contains(kNotReady) && c.isDownAlready()) {
+    const bool isPlannedOutage = detail::isPlannedOutage(c.evidence, c.assessment, c.request);
+    if ((isPlannedOutage || c.evidence.policy.repairs.contains(kNotReady)) && c.isDownAlready()) {
         return;
     }
     for (std::size_t index = 0; index < c.judgements.size(); ++index) {

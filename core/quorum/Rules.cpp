@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Rules.h"
 
+#include "core/domain/OnlyVoter.h"
 #include "core/quorum/Problems.h"
 
 #include <algorithm>
@@ -259,6 +260,12 @@ Sentence rulesSentence(const Evidence& evidence, const Assessment& a, const Text
             Text::sentences({Text::join(counts, "; ").capitalized(), out, rulesVerdict(a)})};
 }
 
+bool isPlannedOutage(const Evidence& evidence, const Assessment& a, const GateRequest& request)
+{
+    return request.outageAccepted && kindOf(a.kinds, request.leaving).isVoter
+           && hasOneVoter(evidence.snapshot->identity.rules, a.voters, a.kinds);
+}
+
 RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const GateRequest& request,
                           bool isReady)
 {
@@ -304,7 +311,7 @@ RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const G
         }
     }
     const auto sentence = [&a](const Text& rest) { return Text::sentences({readyText(a), rest}); };
-    if (a.voters == 1 && request.outageAccepted) {
+    if (isPlannedOutage(evidence, a, request)) {
         const Text text = Text::tr("The service is unavailable while %1 is offline").arg(name);
         return {Verdict::Yes, text, sentence(text)};
     }

@@ -32,4 +32,7 @@ struct RulesWithout {
 [[nodiscard]] RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a,
                                         const GateRequest& request, bool isReady);
 
+/// Whether the request is for the only voter, whose outage has been accepted.
+bool isPlannedOutage(const Evidence& evidence, const Assessment& a, const GateRequest& request);
+
 } // namespace quorate::quorum::detail

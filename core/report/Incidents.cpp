@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/Incidents.h"
 
+#include "core/domain/OnlyVoter.h"
 #include "core/report/ReportText.h"
 #include "core/run/Availability.h"
 #include "core/run/Checkpoint.h"
@@ -69,13 +70,17 @@ AbsenceCoverage coverageOf(TimePoint from, TimePoint end, const std::vector<run:
     return coverage;
 }
 
-void addInterruptions(std::vector<Incident>& out, const run::RunView& view)
+void addInterruptions(std::vector<Incident>& out, const run::RunView& view,
+                      const std::vector<run::Gap>& plannedOutages)
 {
     const TimePoint outage = run::outageStart(view).value_or(TimePoint::max());
     bool wasServed = false; // a repair has not caused the failure that it began with
     for (const run::ProbeSpan& span : view.probe.spans) {
         wasServed = wasServed || span.isServed;
-        if (wasServed && !span.isServed && span.until < outage
+        const bool isPlanned = std::ranges::any_of(plannedOutages, [&span](const run::Gap& time) {
+            return time.from <= span.from + run::kBriefInterruption && span.until <= time.until;
+        });
+        if (wasServed && !span.isServed && !isPlanned && span.until < outage
             && span.until - span.from > run::kBriefInterruption) {
             out.push_back({u"service"_qs,
                            {},
@@ -178,6 +183,7 @@ void IncidentFinder::after(const procedure::Plan& plan, const run::RunEvent& hap
         m_inheritsAbsences = plan.purpose == procedure::Purpose::Maintenance;
     }
     watchStops(state, happened.at);
+    watchOnlyVoter(plan, state, happened.at);
     if (const SnapshotPtr& snapshot = state.live.snapshot) {
         m_observedAt = std::max(m_observedAt, snapshot->takenAt);
         for (const NodeRecord& node : snapshot->nodes) {
@@ -221,6 +227,18 @@ void IncidentFinder::watchNode(const procedure::Plan& plan, const run::RunState&
     absence.isUnplanned = absence.isUnplanned || isUnexplained(plan, state, node);
 }
 
+void IncidentFinder::watchOnlyVoter(const procedure::Plan& plan, const run::RunState& state,
+                                    TimePoint at)
+{
+    const bool isOut = hasOneVoter(plan.cluster.rules, plan.voters, plan.kinds) && state.nodeOut
+                       && !isUnplannedStop(state) && kindOf(plan.kinds, *state.nodeOut).isVoter;
+    if (std::exchange(m_isOnlyVoterOut, isOut)) {
+        m_plannedOutages.back().until = at;
+    } else if (isOut) {
+        m_plannedOutages.push_back({at, at});
+    }
+}
+
 void IncidentFinder::watchStops(const run::RunState& state, TimePoint at)
 {
     if (state.phase == run::RunPhase::Resuming) { // it may return to the same stop
@@ -259,7 +277,7 @@ std::vector<Incident> IncidentFinder::finish(const run::RunView& view, TimePoint
     if (m_stop) {
         all.emplace_back(*m_stop).duration = std::max(now - m_stop->from, Millis(0));
     }
-    addInterruptions(all, view);
+    addInterruptions(all, view, m_plannedOutages);
     std::ranges::stable_sort(all, {}, &Incident::from);
     return all;
 }

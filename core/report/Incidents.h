@@ -30,6 +30,7 @@ private:
     };
     void watchNode(const procedure::Plan& plan, const run::RunState& state, const NodeRecord& node,
                    TimePoint at);
+    void watchOnlyVoter(const procedure::Plan& plan, const run::RunState& state, TimePoint at);
     void watchStops(const run::RunState& state, TimePoint at);
 
     std::vector<Incident> m_ended;
@@ -37,6 +38,8 @@ private:
     bool m_inheritsAbsences = false;
     std::map<NodeId, Absence> m_absent;
     std::optional<Incident> m_stop;
+    std::vector<run::Gap> m_plannedOutages; ///< while the run had the only voter out
+    bool m_isOnlyVoterOut = false;
     std::optional<TimePoint> m_runningAt; ///< the previous event, if the run was at work after it
     TimePoint m_observedAt;
     TimePoint m_absentUntil; ///< how far the journal vouches for `m_absent`

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/ModelRules.h"
 
+#include "core/domain/OnlyVoter.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/run/Machine.h"
 
@@ -36,7 +37,9 @@ bool ModelRules::mayOwn(const ModelNode& node) const
 
 bool ModelRules::isAlone() const
 {
-    return m_nodes.size() < 2 || (m_plan.voters == 1 && !m_plan.kinds.empty());
+    return m_nodes.size() < 2
+           || (!m_plan.kinds.empty()
+               && hasOneVoter(m_plan.cluster.rules, m_plan.voters, m_plan.kinds));
 }
 
 /// Voters that are not listed never fail in the model.

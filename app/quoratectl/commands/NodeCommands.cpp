@@ -6,6 +6,7 @@
 #include "app/quoratectl/commands/StopWish.h"
 #include "app/quoratectl/commands/task/TaskCommands.h"
 #include "core/service/change/ActChecks.h"
+#include "core/service/change/ActWords.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/cluster/StatusWords.h"
 
@@ -157,9 +158,12 @@ void actOn(Session& session, const QString& name, const Act& act)
                 print(line);
             }
         }
+        // The checks say how to accept an outage, which the gate's refusal does not.
+        const auto problems = service::overridableProblems(*status, session.now(), node, act);
+        const bool isOutage =
+            std::ranges::count(problems, service::kOutageCheck, &procedure::CheckResult::id) > 0;
         const bool mayOverride =
-            session.arguments().has("--override")
-            && !service::overridableProblems(*status, session.now(), node, act).empty();
+            isOutage || (session.arguments().has("--override") && !problems.empty());
         if (preview.gate.verdict != quorum::Verdict::Yes && !mayOverride) {
             sayRefused(session, preview.title, preview.gate.sentence,
                        makeError(ErrorKind::Precondition, QStringLiteral("gate-refused"),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/check/Catalogue.h"
 
+#include "core/domain/OnlyVoter.h"
 #include "core/quorum/Service.h"
 
 #include <algorithm>
@@ -97,6 +98,13 @@ Findings checkMargin(const CheckInput& in)
     if (a.voters == 1 && a.ready == 1) {
         return {passed(Text::tr(
             "The cluster has only one node and is unavailable while that node is offline"))};
+    }
+    const auto voter = std::ranges::find_if(a.verdicts, [&a](const quorum::VoterVerdict& verdict) {
+        return verdict.state == quorum::VoterState::Ready && kindOf(a.kinds, verdict.node).isVoter;
+    });
+    if (voter != a.verdicts.end() && hasOneVoter(in.snapshot.identity.rules, a.voters, a.kinds)) {
+        return {passed(Text::tr("The service is unavailable while %1 is offline")
+                           .arg(in.nameOf(voter->node)))};
     }
     if (!a.rules.empty()) {
         // Most procedures leave a host such as a witness alone, so it counts only in its own turn.

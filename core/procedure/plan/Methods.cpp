@@ -29,10 +29,11 @@ Method describeMethod(const Procedure& procedure, const ClusterSnapshot& snapsho
         method.refusal = makeError(ErrorKind::Precondition, blocked->id, blocked->text);
         return method;
     }
-    // Nobody is served while the only node is out.
-    method.servesUsers =
-        method.servesUsers
-        && std::ranges::count(plan->warnings, QLatin1String("single-node"), &PlanWarning::id) == 0;
+    // Nobody is served while the only voter is out.
+    const auto isOutage = [&plan](const PlanWarning& warning) {
+        return warning.id == u"single-node" || (warning.id == u"outage" && !plan->hasOutage());
+    };
+    method.servesUsers = method.servesUsers && std::ranges::none_of(plan->warnings, isOutage);
     method.duration = plan->expectedDuration();
     method.isMeasured = !plan->estimates.empty();
     return method;

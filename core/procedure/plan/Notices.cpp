@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/plan/Notices.h"
 
+#include "core/domain/OnlyVoter.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/StepEffects.h"
 #include "core/procedure/plan/NoReturn.h"
@@ -85,7 +86,7 @@ void addNotices(Plan& plan, const Procedure& procedure, const std::optional<Node
             plan.warnings.push_back({id, Severity::Info, text});
         }
     };
-    if (leader && plan.voters > 1) {
+    if (leader && !hasOneVoter(plan.cluster.rules, plan.voters, plan.kinds)) {
         add(kNoHandover, aboutHandover(plan, *leader));
     }
     if (plan.installs() && !procedure.definitionSha256.isEmpty()) {

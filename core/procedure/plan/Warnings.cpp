@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/domain/OnlyVoter.h"
 #include "core/procedure/Words.h"
 #include "core/procedure/plan/NodeChoices.h"
 #include "core/procedure/plan/Unroll.h"
@@ -48,17 +49,35 @@ std::optional<PlanWarning> aboutRules(const Plan& plan)
                                                     "would break an availability rule.")});
 }
 
-std::optional<PlanWarning> aboutMargin(const Plan& plan)
+/// The other nodes go offline without an outage, so a plan for them alone needs no consent.
+std::optional<PlanWarning> aboutOnlyVoter(const Plan& plan)
 {
-    if (plan.voters > 1 && !countsVoters(plan.cluster.rules)) {
-        return aboutRules(plan);
+    const auto gate = std::ranges::find_if(plan.steps, [&plan](const PlanStep& step) {
+        return step.kind == StepKind::Gate && step.node && kindOf(plan.kinds, *step.node).isVoter;
+    });
+    if (gate == plan.steps.end()) {
+        return std::nullopt;
     }
-    const int majority = quorum::majorityOf(plan.voters);
     if (plan.voters == 1) {
         return PlanWarning{word("single-node"), Severity::Warning,
                            Text::tr("The cluster has only one node and will be unavailable while "
                                     "that node is offline.")};
     }
+    return PlanWarning{
+        word("outage"), Severity::Warning,
+        Text::tr("This plan causes an outage: no other node can serve while %1 is offline.")
+            .arg(gate->node->value)};
+}
+
+std::optional<PlanWarning> aboutMargin(const Plan& plan)
+{
+    if (hasOneVoter(plan.cluster.rules, plan.voters, plan.kinds)) {
+        return aboutOnlyVoter(plan);
+    }
+    if (plan.voters > 1 && !countsVoters(plan.cluster.rules)) {
+        return aboutRules(plan);
+    }
+    const int majority = quorum::majorityOf(plan.voters);
     const int left = plan.voters - 1;
     if (left < majority + plan.policy.reserve) {
         return PlanWarning{

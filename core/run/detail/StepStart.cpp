@@ -3,6 +3,7 @@
 
 #include "core/domain/ClusterTraits.h"
 #include "core/domain/FindStaged.h"
+#include "core/domain/OnlyVoter.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/check/Checks.h"
 #include "core/quorum/Service.h"
@@ -58,6 +59,15 @@ quorum::Verdict withDefects(const quorum::GateVerdict& verdict, const Guards& gu
         judged = std::ranges::all_of(verdict.reasons, isYes) ? quorum::Verdict::Yes : judged;
     }
     return judged;
+}
+
+/// Whether the plan has told the operator that work on its only voter is an outage. A plan of 0.5
+/// did so only for a single node.
+bool announcesOnlyVoter(const procedure::Plan& plan)
+{
+    const bool warns =
+        std::ranges::count(plan.warnings, QLatin1String("outage"), &procedure::PlanWarning::id) > 0;
+    return plan.voters == 1 || (warns && hasOneVoter(plan.cluster.rules, plan.voters, plan.kinds));
 }
 
 Wait undecided(const quorum::GateVerdict& gate)
@@ -367,7 +377,7 @@ bool StepStart::mayLeave(Text* sentence)
         }
         request.expected += next.round == 1 ? next.expected : Millis(0);
     }
-    request.outageAccepted = m_plan.voters == 1; // the plan and its forecast announced the outage
+    request.outageAccepted = announcesOnlyVoter(m_plan);
     // Reordering does not help a node that is already out.
     if (m_flow.guards().leaderLast && m_state.nodeOut != leaving && m_flow.step().span == Span::None
         && !isBetweenHooks(m_plan, m_state, m_state.current)
@@ -466,8 +476,8 @@ void StepStart::prepareAct()
     // A spread has to begin on a standby node.
     const bool startsOnOwner = m_flow.step().span == Span::Spread && m_plan.order.size() > 1
                                && ownerRule(m_plan.cluster.rules) != nullptr;
-    if (takesAway(m_flow.step()) && own != nullptr && own->self.leader && m_plan.voters > 1
-        && m_flow.guards().handover
+    if (takesAway(m_flow.step()) && own != nullptr && own->self.leader
+        && !announcesOnlyVoter(m_plan) && m_flow.guards().handover
         && (followsHandover(m_plan, m_state.current) || startsOnOwner)) {
         pauseOnceSettled(m_flow, QStringLiteral("still-leader"), {});
         return;

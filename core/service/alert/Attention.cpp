@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/Attention.h"
 
+#include "core/domain/OnlyVoter.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/run/StopCause.h"
 #include "core/run/Unserved.h"
@@ -39,19 +40,22 @@ std::optional<TimePoint> waitsSince(const run::RunView& view)
     return latest;
 }
 
-/// True while we take out the cluster's only node ourselves. That outage is planned and raises no
+/// True while we take out the cluster's only voter ourselves. That outage is planned and raises no
 /// alarm.
 bool isOutByUs(const ClusterService& service, const RunService& runs)
 {
     const StatusPtr status = service.status();
-    if (status->snapshot->nodes.size() != 1) {
+    const std::optional<NodeId> only = onlyVoter(*status);
+    if (!only) {
         return false;
     }
     const auto active = runs.activeRun(status->identity.id);
     const RunViewPtr view = active ? runs.view(*active) : nullptr;
-    return (view != nullptr && view->nodeOut && view->nodesSilent.empty()
+    return (view != nullptr && view->nodeOut == only && view->nodesSilent.empty()
             && view->phase != run::RunPhase::Paused)
-           || isTakingVoterAway(service);
+           || std::ranges::any_of(service.activeActs(), [&only](const ActProgress& act) {
+                  return !act.ended && act.node == only && takesVoterAway(act.act);
+              });
 }
 
 bool hasJustActed(const run::StepView& step, TimePoint now)
@@ -429,6 +433,20 @@ Need stoppedRunNeed(const run::RunView& view, const run::Attention& stop)
     return need;
 }
 
+std::optional<NodeId> onlyVoter(const ClusterStatus& status)
+{
+    if (status.snapshot->nodes.size() == 1) {
+        return status.snapshot->nodes.front().id;
+    }
+    const quorum::Assessment& now = status.assessment;
+    const auto voter = std::ranges::find_if(now.verdicts, [&now](const quorum::VoterVerdict& one) {
+        return kindOf(now.kinds, one.node).isVoter;
+    });
+    const bool isAlone = now.verdicts.size() > 1 && voter != now.verdicts.end()
+                         && hasOneVoter(status.identity.rules, now.voters, now.kinds);
+    return isAlone ? std::optional(voter->node) : std::nullopt;
+}
+
 bool isTakingVoterAway(const ClusterService& service)
 {
     return std::ranges::any_of(service.activeActs(), [](const ActProgress& act) {
@@ -459,8 +477,10 @@ bool isPlannedTrouble(const ClusterService& service, const RunService& runs, Tim
         view != nullptr && (!view->attention || view->attention->code == u"manual");
     const OtherRunPtr other = otherRunUnderWay(*status);
     const bool isOutByOther = other && !other->nodesOut().empty();
+    const NodeId only = onlyVoter(*status).value_or(NodeId{});
     if ((isWorking && !view->nodesDown.empty())
-        || (isOutByOther && (other->record.isOutage || status->snapshot->nodes.size() == 1))) {
+        || (isOutByOther
+            && (other->record.isOutage || std::ranges::count(other->nodesOut(), only) > 0))) {
         return true;
     }
     const bool handsOver = (isWorking && mayBeHandover(*view, now))

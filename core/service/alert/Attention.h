@@ -41,6 +41,8 @@ struct Need {
 /// `stop` is the run's `attention`, or what run::attentionNow makes of it.
 [[nodiscard]] Need stoppedRunNeed(const run::RunView& view, const run::Attention& stop);
 
+/// The node without which the service stops, if no other one votes.
+[[nodiscard]] std::optional<NodeId> onlyVoter(const ClusterStatus& status);
 /// Whether a reboot, or another act of ours that stops a voter, is in progress.
 [[nodiscard]] bool isTakingVoterAway(const ClusterService& service);
 /// Whether the run moves the leading role, or has just done so. Replicas then need a moment to

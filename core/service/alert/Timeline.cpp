@@ -113,6 +113,7 @@ void Timeline::look(const ClusterId& id)
     }
     const StatusPtr status = service->status();
     noteOrders(*service, id);
+    noteDependents(*status);
     for (const quorum::VoterVerdict& verdict : status->assessment.verdicts) {
         const NodeRecord* record = status->snapshot->node(verdict.node);
         const QString version =
@@ -272,6 +273,24 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
     }
 }
 
+/// While the only voter is out by plan, the other nodes report that they are not ready.
+void Timeline::noteDependents(const ClusterStatus& status)
+{
+    const ClusterId& id = status.identity.id;
+    const std::optional<NodeId> only = onlyVoter(status);
+    if (!only) {
+        return;
+    }
+    for (const quorum::VoterVerdict& verdict : status.assessment.verdicts) {
+        if (verdict.node == *only || verdict.reason != quorum::VoterReason::SaysNotReady) {
+            continue;
+        }
+        if (const Text what = plannedBy({id, *only}); !what.isEmpty()) {
+            order({id, verdict.node}, what, true);
+        }
+    }
+}
+
 void Timeline::order(const Key& key, const Text& what, bool isOfRun)
 {
     Order& order = m_orders[key];
@@ -343,12 +362,10 @@ void Timeline::judgeOrder(const Key& key, bool isBack)
 Text Timeline::plannedBy(const Key& key)
 {
     const TimePoint now = m_clock.now();
-    if (key.second.isEmpty()) { // only a single-node cluster can have a planned outage
+    if (key.second.isEmpty()) { // the work on the only voter is a planned outage
         const ClusterService* service = m_clusters.service(key.first);
-        const StatusPtr status = service != nullptr ? service->status() : nullptr;
-        return status != nullptr && status->snapshot->nodes.size() == 1
-                   ? plannedBy({key.first, status->snapshot->nodes.front().id})
-                   : Text();
+        const auto only = service != nullptr ? onlyVoter(*service->status()) : std::nullopt;
+        return only ? plannedBy({key.first, *only}) : Text();
     }
     noteOrderOfOthers(key);
     const auto order = m_orders.find(key);

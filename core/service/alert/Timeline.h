@@ -76,6 +76,7 @@ private:
     void look(const ClusterId& id);
     void seeNonVoters(const ClusterStatus& status);
     void noteOrders(const ClusterService& service, const ClusterId& id);
+    void noteDependents(const ClusterStatus& status);
     void order(const Key& key, const Text& what, bool isOfRun);
     void noteOrderOfOthers(const Key& key);
     void record(const store::Incident& incident);

@@ -2,6 +2,7 @@
 #include "core/service/change/ActChecks.h"
 
 #include "core/domain/Hooks.h"
+#include "core/domain/OnlyVoter.h"
 #include "core/platform/feature/Inspections.h"
 #include "core/procedure/plan/Duties.h"
 #include "core/quorum/Service.h"
@@ -92,12 +93,18 @@ CheckResults overridableProblems(const ClusterStatus& status, TimePoint now, con
         return judgeAct(status, now, quorum::withOverrides({}, ids), node, act).verdict
                == quorum::Verdict::Yes;
     };
+    std::vector<quorum::Problem> problems = status.assessment.service.problems;
+    if (hasOneVoter(status.identity.rules, status.assessment.voters, status.assessment.kinds)) {
+        problems.push_back(
+            {kOutageCheck, node,
+             Text::tr("The service is unavailable while %1 is offline").arg(node.value)});
+    }
     QStringList ids;
-    for (const quorum::Problem& problem : status.assessment.service.problems) {
+    for (const quorum::Problem& problem : problems) {
         ids.append(problem.id);
     }
     CheckResults results;
-    for (const quorum::Problem& problem : status.assessment.service.problems) {
+    for (const quorum::Problem& problem : problems) {
         QStringList others = ids;
         others.removeAll(problem.id);
         if (opensWith(ids) && !opensWith(others)) {

@@ -62,6 +62,12 @@ bool isOfNode(const Act& act) { return infoOf(act).scope != ActInfo::Scope::Clus
 
 bool isSingleAct(const Act& act) { return *infoOf(act).consequence != '\0'; }
 
+bool acceptsOutage(const ClusterStatus& status, const Act& act, const QStringList& overrides)
+{
+    return overrides.contains(kOutageCheck) && std::holds_alternative<act::Reboot>(act)
+           && traitsOf(status.identity).runsJobs;
+}
+
 std::optional<quorum::GateRequest> leavingBy(const NodeId& node, const Act& act, double speed)
 {
     if (!takesVoterAway(act)) {
@@ -93,6 +99,7 @@ quorum::GateVerdict judgeAct(const ClusterStatus& status, TimePoint now,
         if (traitsOf(status.identity).runsJobs) {
             leaving->expected = Millis(0); // the estimate is for appliances
         }
+        leaving->outageAccepted = acceptsOutage(status, act, policy.repairs);
         return quorum::decideLeave(*status.snapshot, now, *leaving, policy);
     }
     quorum::GateVerdict verdict;

@@ -25,6 +25,11 @@ Text consequenceOf(const QString& nodeName, const Act& act, const QString& platf
 /// The same for an act done by hand (Capabilities::byHand). `cordoned`: the node takes no new work.
 Text byHandConsequenceOf(const QString& nodeName, const Act& act, bool cordoned);
 
+/// The check that an operator overrides to reboot the only voter among hosts.
+inline constexpr QLatin1String kOutageCheck("outage");
+/// GateRequest::outageAccepted for a single act.
+bool acceptsOutage(const ClusterStatus& status, const Act& act, const QStringList& overrides);
+
 /// The gate request for this act; nullopt if it takes no node out. `speed` is the practice
 /// cluster's speed.
 std::optional<quorum::GateRequest> leavingBy(const NodeId& node, const Act& act, double speed);

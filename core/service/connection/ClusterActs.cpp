@@ -263,6 +263,9 @@ Async<OperationStatus> ClusterActs::performPrepared(const NodeId& node, const Ac
     step.title = titleOf(nameOf(node), act);
     step.target.node = node.isEmpty() ? std::nullopt : std::optional(node);
     step.leaving = leavingBy(node, act, status()->speed);
+    if (step.leaving) {
+        step.leaving->outageAccepted = acceptsOutage(*status(), act, overrides);
+    }
     step.act = act;
     step.whom = node.isEmpty() ? QString() : nameOf(node);
     step.byHand = able.isByHand(act);

@@ -65,6 +65,14 @@ void addTarget(const procedure::Plan& plan, Admission& out)
     }
 }
 
+/// Whoever accepts an outage has accepted that of the only voter.
+bool isAmong(const std::vector<QString>& accepted, const QString& id)
+{
+    return std::ranges::any_of(accepted, [&id](const QString& given) {
+        return given == id || (given == u"outage" && id == u"single-node");
+    });
+}
+
 } // namespace
 
 Result<void> Admission::allows(const std::vector<QString>& accepted, bool isOutageConfirmed) const
@@ -73,8 +81,7 @@ Result<void> Admission::allows(const std::vector<QString>& accepted, bool isOuta
         return fail(blockers.front());
     }
     for (const Consent& consent : consents) {
-        if (consent.kind == Consent::Kind::Warning
-            && std::ranges::count(accepted, consent.id) == 0) {
+        if (consent.kind == Consent::Kind::Warning && !isAmong(accepted, consent.id)) {
             return fail(
                 ErrorKind::Precondition, QStringLiteral("warnings-not-accepted"),
                 Text::tr("Warning %1 has not been accepted: %2").arg(consent.id, consent.text),

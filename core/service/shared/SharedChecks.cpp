@@ -2,6 +2,7 @@
 #include "core/service/shared/SharedChecks.h"
 
 #include "core/base/Async.h"
+#include "core/domain/OnlyVoter.h"
 #include "core/platform/feature/Inspections.h"
 #include "core/service/cluster/HostSurvey.h"
 #include "core/service/shared/Sharers.h"
@@ -65,7 +66,10 @@ CheckResult sharerCanSpareHost(const Context& context, const Sharer& sharer,
         why = Text::tr("A run on that cluster has not finished. Wait for it, or cancel it");
     } else if (const OtherRunPtr other = otherRunUnderWay(*status)) {
         why = other->headline();
-    } else if (status->assessment.voters == 1) { // no state of it would ever allow a reboot
+    } else if (const quorum::Assessment& now = status->assessment;
+               hasOneVoter(status->identity.rules, now.voters, now.kinds)
+               && kindOf(now.kinds, sharer.theirs).isVoter) {
+        // No state of it would ever allow a reboot.
         result.id = QStringLiteral("shared-host-outage");
     }
     if (!why.isEmpty()) {

@@ -10,6 +10,7 @@ quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 
     HostsTest.cpp
     KubeconfigTest.cpp
     MemberTest.cpp
+    OnlyVoterTest.cpp
     OutputTest.cpp
     PackageTest.cpp
     ProductTest.cpp

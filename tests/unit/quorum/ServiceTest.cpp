@@ -52,6 +52,7 @@ protected:
             if (const char* output = outputs[snapshot.nodes.size()]) {
                 record.last =
                     systems::observationFrom(outputOf(output), {}, host.id, hosts).value();
+                record.last->cluster.kinds = kinds;
             }
             snapshot.nodes.push_back(record);
         }
@@ -102,6 +103,7 @@ protected:
     ClusterSnapshot snapshot;
     Assessment verdict;
     Policy policy;
+    NodeKinds kinds;
 };
 
 TEST_F(ServiceVerdicts, ReadyNodesThatServeNobodyAreAnOutage)
@@ -359,6 +361,46 @@ TEST_F(ServiceVerdicts, ReachAlertsAndHistoryUnlessARunExplainsThem)
     EXPECT_EQ(alertAfter(Seconds(2), {"'needsOwner': ['x']", ""}), u"");
     EXPECT_EQ(timeline.outageOf(status.identity.id, {}), nullptr);
     EXPECT_EQ(alertAfter(Seconds(60), {"'needsOwner': ['x']", ""}), u"Users are not served");
+}
+
+TEST_F(ServiceVerdicts, OnlyTheWorkOnTheOnlyVoterExplainsAnOutageAndItsWorkers)
+{
+    const NodeId voter{u"a"_qs};
+    const NodeId worker{u"b"_qs};
+    kinds[worker] = {.id = u"worker"_qs, .isVoter = false};
+    for (const NodeId& out : {voter, worker}) {
+        ManualClock clock{fixtures::sceneTime()};
+        service::ClusterStatus status = fixtures::proxyPair();
+        const auto showPoll = [&](const char* plane, const char* other) {
+            poll("majority API", {plane, other});
+            status.snapshot = std::make_shared<ClusterSnapshot>(snapshot);
+            status.identity = snapshot.identity;
+            status.assessment = verdict;
+        };
+        showPoll("'roles': ['API']", "");
+        fixtures::FixtureRegistry clusters{{status}};
+        fixtures::FixtureRunService runs;
+        service::Timeline timeline(clusters, runs, clock, {});
+        service::Attention attention(clusters, runs, clock);
+        clusters.at(0).setStatus(status);
+        run::RunView view;
+        view.title = u"Patch"_qs;
+        view.cluster = status.identity;
+        view.phase = run::RunPhase::Running;
+        view.nodeOut = out;
+        runs.add(view);
+        showPoll("'ready': false, 'serving': false", "'ready': false");
+        for (int polls = 0; polls < 60; ++polls) {
+            clock.advance(Seconds(2));
+            clusters.at(0).setStatus(status);
+        }
+        EXPECT_EQ(attention.needs().empty(), out == voter);
+        for (const NodeId& node : {NodeId{}, voter, worker}) {
+            const service::Outage* outage = timeline.outageOf(status.identity.id, node);
+            ASSERT_NE(outage, nullptr) << node.value.toStdString();
+            EXPECT_EQ(outage->plannedBy.isEmpty(), out == worker && node != worker);
+        }
+    }
 }
 
 } // namespace

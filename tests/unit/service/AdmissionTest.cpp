@@ -26,6 +26,15 @@ TEST(Admission, APlanWarningAndAnOutageNeedConsent)
     EXPECT_EQ(refusalOf(admission, {u"risk"_qs}), QString());
 }
 
+TEST(Admission, AnAcceptedOutageCoversASingleNodeButNotTheReverse)
+{
+    procedure::Plan plan = test::cmPlan(1);
+    plan.warnings = {{u"single-node"_qs, Severity::Warning, {}}};
+    EXPECT_EQ(refusalOf(admissionOf(plan), {u"outage"_qs}), QString());
+    plan.warnings.front().id = u"outage"_qs;
+    EXPECT_EQ(refusalOf(admissionOf(plan), {u"single-node"_qs}), u"warnings-not-accepted"_qs);
+}
+
 TEST(Admission, AFailedWarningCheckIsListedOnceAndStopsNoScript)
 {
     procedure::CheckResult first;
