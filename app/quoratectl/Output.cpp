@@ -73,6 +73,18 @@ Error published(Error error)
     return error;
 }
 
+/// Gives each of many findings of the checks a line of its own, and their remedy too.
+QString withFindingsApart(QString line)
+{
+    constexpr qsizetype kFindingsInLineMax = 2;
+    const QLatin1String between("; ");
+    const QLatin1String end(" (checks-failed). ");
+    if (line.count(between) < kFindingsInLineMax) {
+        return line;
+    }
+    return line.replace(between, QLatin1String(";\n  ")).replace(end, end.chopped(1) + u'\n');
+}
+
 } // namespace
 
 int exitCodeOf(const Error& error, const QString& command)
@@ -138,8 +150,13 @@ void reportError(const Error& error, const Text& lead)
     // A usage error quotes the command line, which can hold secrets.
     log::failure(error.code == QLatin1String("usage") ? makeError(error.kind, error.code, {})
                                                       : error);
-    printError(
-        Text::join({lead, Text::join({describe(published(error)), commandFor(error)}, ". ")}, ""));
+    const Text line =
+        Text::join({lead, Text::join({describe(published(error)), commandFor(error)}, ". ")}, "");
+    if (error.code != QLatin1String("checks-failed")) {
+        printError(line);
+        return;
+    }
+    write(stderr, withFindingsApart(visibleText(line.translated())).toUtf8());
 }
 
 void sayError(const Error& error, bool json)

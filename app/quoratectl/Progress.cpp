@@ -9,6 +9,9 @@ namespace {
 
 constexpr Millis kProgressTick{200};
 constexpr Millis kQuietMax{1200}; ///< leaves room below the promised two seconds
+/// After this, a log would fill with lines that say the same.
+constexpr Millis kShortWait = Seconds(6);
+constexpr Millis kLongWaitQuietMax = Seconds(20);
 
 } // namespace
 
@@ -42,7 +45,8 @@ void Progress::tick()
 {
     const auto waited = std::chrono::ceil<Seconds>(SystemClock().now() - m_since);
     const Text line = Text::layout("%1 (%2)").arg(m_work, toDurationText(waited));
-    if (!showTransient(line) && m_fillsSilence && timeSinceOutput() >= kQuietMax) {
+    const Millis quietMax = waited <= kShortWait ? kQuietMax : kLongWaitQuietMax;
+    if (!showTransient(line) && m_fillsSilence && timeSinceOutput() >= quietMax) {
         printError(line);
     }
 }

@@ -140,7 +140,7 @@ check_boot_services() (
     { name = id = $1; sub(/\.service$/, "", name) }
     $2 == "manual" && !index(later, " " name " ") && !index(later, " " id " ") {
       sub(/^[^ ]+ [^ ]+ /, "")
-      printf "%s (%s), ", id, $0
+      printf "%s (%s), ", id, $0 == "enabled" ? "systemd calls it enabled, but nothing at boot wants it" : $0
     }')
   [ -z "$lost" ] || die "Running, but would not start at boot: ${lost%, }."
 )
