@@ -5,7 +5,8 @@
 # shellcheck source=tests/hosts/lib.sh
 source "$(dirname "$0")/lib.sh"
 
-readonly old=1.33.4 new=1.34.3 planes='1 2 3' manifests=/etc/kubernetes/manifests pki=/etc/kubernetes/pki
+readonly old=1.33.4 new=1.34.3 manifests=/etc/kubernetes/manifests pki=/etc/kubernetes/pki
+planes='1 2 3'
 patience=420 # kubeadm waits for four restarts in one step
 
 start_kubernetes() { # hosts [prefix of the node names]
@@ -22,7 +23,7 @@ has_ended() { on "$1" "[ \$(pgrep -fc '^$2') = 0 ]"; } # host command
 edit_config_map() { kubectl -n kube-system get configmap "$1" -o yaml | sed "$2" | kubectl replace -f -; }
 upgrade() { with_stabilisation "$1" upgrade --to "$new" --yes; } # ctl or ctl_start
 
-expect_version() {
+expect_version() { # version [cordoned nodes]
   local host
   for host in $hosts; do
     expect_equal "the packages of host-$host" "$(on "$host" 'dpkg-query -Wf "\${Version} \${db:Status-Want}\n" kubeadm kubelet kubectl' | uniq)" "$1-1.1 hold"
@@ -32,15 +33,20 @@ expect_version() {
     expect_equal "the API server of host-$host" "$(on "$host" 'curl -ks https://127.0.0.1:6443/version' | jq -r .gitVersion)" "v$1"
     expect_equal "upgraded manifests of host-$host" "$(on "$host" "cat $manifests/* | grep -c 'image: .*:v$1'")" 3
   done
-  expect_equal "cordoned nodes" "$(cordoned)" ''
+  expect_equal "cordoned nodes" "$(cordoned)" "${2-}"
 }
 
+held_packages() { on_each "$hosts" 'apt-mark showhold | sed "s/^/$(uname -n) /"' | sort; }
+
 case_upgrade() {
-  local pods leader
+  local pods leader holds
   start_kubernetes 4 node
   ctl discover --ssh-config lab/ssh_config host-2
   expect_output 'connect --system kubeadm.* host-2 host-1 host-3 host-4'
   expect_equal "the first proposal" "$(grep -om 1 'connect --system [a-z]*' "$output")" 'connect --system kubeadm'
+  kubectl cordon node-4
+  on 2 'apt-mark hold containerd'
+  holds=$(held_packages)
   pods=$(web_pods)
   lab load
   leader=$(lab leader)
@@ -50,7 +56,8 @@ case_upgrade() {
   expect_output 'point of no return'
   expect_no_match "the plan has a doubt" -E 'no-handover|simulated run does not' "$output"
   expect_unharmed
-  expect_version "$new"
+  expect_version "$new" node-4
+  expect_equal "held packages" "$(held_packages)" "$holds"
   expect_equal "pods that were not evicted" "$(comm -12 <(echo "$pods") <(web_pods))" ''
   on_each "$planes" "tar -xOf /var/lib/quorate/kubeadm-before-$new.tar --wildcards '*/kube-apiserver.yaml' | grep -q v$old"
   exits 1 ctl run rollback --yes
@@ -281,7 +288,8 @@ expect_renewal() {
   "$@"
   expect_equal "certificates that are still served" "$(comm -12 <(echo "$serials") <(served_serials))" ''
   expect_equal "components that have not restarted" "$(comm -12 <(echo "$pids") <(component_pids))" ''
-  expect_equal "renewed certificates" "$(on_each "$planes" 'kubeadm certs check-expiration' | grep -c ' 364d ')" 31
+  # Only the first control plane has super-admin.conf.
+  expect_equal "renewed certificates" "$(on_each "$planes" 'kubeadm certs check-expiration' | grep -c ' 364d ')" $((10 * $(wc -w <<<"$planes") + 1))
   await_healthy
 }
 
@@ -319,6 +327,41 @@ case_certificates() {
   expect_equal "renewed certificates" "$(on_each "$planes" 'kubeadm certs check-expiration' | grep -c ' 364d ')" 31
   kubectl rollout restart deployment web
   kubectl rollout status deployment web --timeout 3m
+}
+
+# ---------------------------------------------------------------------------------------------------- one control plane
+
+# The budget can never be met, because no other node takes the pod.
+case_single() {
+  local boot pods accept=(--accept outage)
+  planes=1
+  start_kubernetes 1
+  kubectl patch poddisruptionbudget web -p '{"spec": {"minAvailable": 1}}'
+  lab put 1 /var/tmp "$(update_of tool 1)"
+  on 1 'cp /etc/apt/sources.list /etc/apt/sources.list.d/kubernetes.list; dpkg -i /var/tmp/tool_1.deb'
+  lab repository "$(update_of tool 2)"
+  boot=$(boot_of 1) pods=$(web_pods)
+  refused warnings-not-accepted patch --yes
+  with_stabilisation ctl patch --yes "${accept[@]}"
+  on 1 'dpkg-query -W tool | grep -q 2'
+  expect_different "the boot ID" "$(boot_of 1)" "$boot"
+  expect_version "$old"
+
+  refused warnings-not-accepted cert renew --yes
+  expect_renewal with_stabilisation ctl cert renew --yes "${accept[@]}"
+  expect_equal "the pods" "$(web_pods)" "$pods"
+
+  boot=$(boot_of 1)
+  refused checks-failed node reboot host-1 --yes
+  ctl node reboot host-1 --yes --override outage
+  expect_different "the boot ID" "$(boot_of 1)" "$boot"
+  await_healthy
+
+  note "no pod runs through a minor upgrade of its kubelet"
+  with_stabilisation ctl upgrade --to "$new" --yes "${accept[@]}"
+  expect_version "$new"
+  kubectl rollout status deployment web --timeout 2m
+  expect_different "the pods" "$(web_pods)" "$pods"
 }
 
 run_case "$@"

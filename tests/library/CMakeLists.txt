@@ -23,3 +23,8 @@ add_test(NAME host_kubeadm COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/kubeadm.sh ${CMAK
 set_tests_properties(host_kubeadm PROPERTIES LABELS "integration;rare" TIMEOUT 1200 SKIP_RETURN_CODE 77
   ENVIRONMENT "${quorate_test_environment};QUORATECTL=$<TARGET_FILE:quoratectl>")
 file(APPEND ${quorate_test_list} "host_kubeadm integration quoratectl\n")
+
+add_test(NAME host_kubeadm_drain COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/kubeadm-drain.sh ${CMAKE_SOURCE_DIR}/resources/standard)
+set_tests_properties(host_kubeadm_drain PROPERTIES LABELS "integration;rare" TIMEOUT 1200 SKIP_RETURN_CODE 77
+  ENVIRONMENT "${quorate_test_environment}")
+file(APPEND ${quorate_test_list} "host_kubeadm_drain integration\n")

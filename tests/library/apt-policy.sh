@@ -152,6 +152,27 @@ test_companions() {
   equal "$(facts ready)" 'ready=network 1.6.0-1 1.7.1-1'
 }
 
+test_crio_follows_the_kubelet() {
+  definition=$library/../systems/kubeadm
+  mkdir library
+  cat "$library"/*.sh "$definition/functions.d/crio.sh" "$definition/functions.sh" >library/all.sh
+  library=$work/library packages=kubelet
+  companion_packages=$(sed -n 's/.*id: companion-packages, default: \(.*\)}/\1/p' "$definition/system.yaml")
+  for name in kubelet cri-o; do installed "$name" 1.33.4-1.1 && offer stable "$name" 1.33.5-1.1; done
+  offer stable kubelet 1.34.3-1.1
+  read_indexes
+  succeeds host_updates
+  equal "$(facts ready)" 'ready=cri-o 1.33.4-1.1 1.33.5-1.1'
+  succeeds list_changes_to 1.34.3-1.1 kubelet
+  equal "$(facts behind)" behind=cri-o
+  for version in 1.34.1-1.1 1.35.0-1.1; do offer next cri-o "$version"; done
+  read_indexes
+  succeeds host_updates
+  equal "$(facts ready)" ''
+  succeeds list_changes_to 1.34.3-1.1 kubelet
+  equal "$(facts ready)" 'ready=cri-o 1.33.4-1.1 1.34.1-1.1,ready=kubelet 1.33.4-1.1 1.34.3-1.1'
+}
+
 test_companions_that_are_not_staged() {
   for name in db db-backup db-client; do installed "$name" 1.0-1; done
   installed db-driver 3.3-1

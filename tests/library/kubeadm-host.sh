@@ -88,6 +88,11 @@ status: {addresses: [{type: InternalIP, address: $2}], conditions: [{type: Ready
 NODE
 }
 
+add_daemon_set() { # name
+  kubectl create deployment "$1" --image none --dry-run=client -o json |
+    jq '.kind = "DaemonSet" | del(.spec.replicas, .spec.strategy)' | kubectl create -f -
+}
+
 start_servers() {
   mkdir /run/audit
   for name in kube-apiserver kube-scheduler; do
@@ -99,7 +104,9 @@ start_servers() {
   add_node worker-1 192.0.2.12
   # kubeadm reads its own endpoint from the API server's mirror pod.
   kubectl create -f "$manifests/kube-apiserver.yaml" --dry-run=client -o json |
-    jq '.metadata.name += "-plane-1" | .spec = {nodeName: "plane-1", containers: [.spec.containers[0] | {name, image}]}' | kubectl create -f -
+    jq '.metadata.name += "-plane-1" | .spec = {nodeName: "plane-1", containers: [.spec.containers[0] | {name, image}]}
+      | .metadata.annotations["kubernetes.io/config.mirror"] = "1"
+      | .metadata.ownerReferences = [{apiVersion: "v1", kind: "Node", name: "plane-1", uid: "1", controller: true}]' | kubectl create -f -
   kubeadm init phase upload-config all --config config.yaml
   kubectl create clusterrolebinding nodes --clusterrole system:node --group system:nodes
 }

@@ -179,52 +179,6 @@ test_restart_spares_another_etcd() {
   prints 3 eval 'choose_etcd_member; echo "$etcd_states" | grep -c =ok'
 }
 
-cordon_of() { kubectl get node "$1" -o 'jsonpath={.spec.unschedulable}'; }
-
-test_cordon_of_the_operator_stays() {
-  node_name=worker-1
-  kubectl annotate node worker-1 quorate/cordoned=true
-  succeeds eval 'drain_for_work; drain_for_work; end_drain'
-  equal "$(cordon_of worker-1)" ''
-  succeeds drain_for_work
-  kubectl uncordon worker-1
-  kubectl cordon worker-1
-  succeeds eval 'drain_for_work; end_drain'
-  equal "$(cordon_of worker-1)" true
-  kubectl uncordon worker-1
-}
-
-# No kubelet or controller runs, so the tests write each status.
-set_ready() { # pod status
-  kubectl patch pod "$1" --subresource status --type merge -p "status: {phase: Running, conditions: [{type: Ready, status: '$2'}]}"
-}
-
-add_pod() { # name, app, kind of the owner, [further spec]
-  kubectl create -f - <<POD
-apiVersion: v1
-kind: Pod
-metadata: {name: $1, labels: {app: $2}, ownerReferences: [{apiVersion: apps/v1, kind: $3, name: $2, uid: "1", controller: true}]}
-spec: {nodeName: worker-1, terminationGracePeriodSeconds: 0, containers: [{name: c, image: none}], ${4-}}
-POD
-  set_ready "$1" True
-}
-
-test_daemon_sets_come_back() {
-  node_name=worker-1
-  for name in network broken; do
-    kubectl create deployment "$name" --image none --dry-run=client -o json |
-      jq '.kind = "DaemonSet" | del(.spec.replicas, .spec.strategy)' | kubectl create -f -
-    add_pod "$name" "$name" DaemonSet
-  done
-  set_ready broken False
-  succeeds drain_for_work
-  set_ready network False
-  refuses 'worker-1: default/network\. ' daemon_sets_are_back
-  set_ready network True
-  succeeds eval 'daemon_sets_are_back; end_drain'
-  kubectl delete pod --all
-}
-
 expire() { # name
   sed 's/^etcd:/certificateValidityPeriod: 1s\n&/' "$place/config.yaml" | kubeadm certs renew "$1" --config /dev/stdin
   await call has_expired "/etc/kubernetes/$1"
@@ -266,54 +220,6 @@ test_config_map_in_any_style() {
   succeeds eval 'check_manifests; check_kubelet_settings'
 }
 
-add_budget() { # name, selector, allowed disruptions
-  printf '%s\n' 'apiVersion: policy/v1' 'kind: PodDisruptionBudget' "metadata: {name: $1}" "spec: {minAvailable: 1, selector: $2}" | kubectl create -f -
-  kubectl patch pdb "$1" --subresource status --type merge \
-    -p "status: {observedGeneration: 1, disruptionsAllowed: $3, currentHealthy: $(($3 + 1)), expectedPods: $(($3 + 1)), desiredHealthy: 1}"
-}
-
-test_selectors_of_budgets() {
-  node_name=worker-1
-  add_pod web web ReplicaSet
-  add_budget all '{}' 0
-  add_budget none null 0
-  add_budget prefix '{matchLabels: {app: we}}' 0
-  add_budget in '{matchExpressions: [{key: app, operator: In, values: [a, web]}, {key: b, operator: DoesNotExist}]}' 0
-  add_budget not-in '{matchExpressions: [{key: app, operator: NotIn, values: [web]}]}' 0
-  add_budget exists '{matchExpressions: [{key: app, operator: Exists}, {key: b, operator: NotIn, values: [web]}]}' 0
-  prints 'default/all, default/exists, default/in' eval 'tight_budgets "$(evictable_pods)" | cut -d " " -f 1 | joined'
-  kubectl delete pod,pdb --all
-}
-
-test_budgets_that_block() {
-  node_name=worker-1 lifted_budgets='*/instance-manager-*'
-  for name in a b; do add_pod "$name" free ReplicaSet; done
-  add_budget free '{matchLabels: {app: free}}' 1
-  succeeds check_drain
-  add_pod storage storage InstanceManager
-  add_budget instance-manager-1 '{matchLabels: {app: storage}}' 0
-  refuses 'owners lift these budgets: default/instance-manager-1' check_drain
-  add_pod db db StatefulSet
-  add_budget db '{matchLabels: {app: db}}' 0
-  for name in c d; do add_pod "$name" pinned ReplicaSet 'nodeSelector: {kubernetes.io/hostname: worker-1}'; done
-  add_budget pinned '{matchLabels: {app: pinned}}' 1
-  refuses 'drain: default/db allows no disruption, default/pinned needs its pods to move, but no other node takes them\.' check_drain
-  refuses 'pods remain: .*default/storage\. .*default/instance-manager-1 allows no' drain_for_work
-  equal "$(cordon_of worker-1)" ''
-  kubectl delete pod,pdb --all
-}
-
-test_pod_that_is_stuck() {
-  node_name=worker-1
-  add_pod stuck stuck ReplicaSet
-  kubectl patch pod stuck -p 'metadata: {finalizers: [example.org/never]}'
-  kubectl delete pod stuck --wait=false
-  succeeds check_drain
-  later='date() { [ "$1" != +%s ] || set -- -d "10 minutes" "$1"; command date "$@"; }'
-  refuses 'stuck terminating: default/stuck' eval "$later; check_drain"
-  kubectl patch pod stuck -p 'metadata: {finalizers: null}'
-}
-
 edit_cluster() { kubectl -n kube-system get configmap kubeadm-config -o yaml | sed "$1" | kubectl replace -f -; }
 
 test_flag_only_in_the_config_map() {
@@ -336,11 +242,92 @@ test_upgrade_configuration() {
   equal "$(kubectl -n kube-system get daemonset,deployment -o name)" daemonset.apps/kube-proxy
 }
 
+# As after the step that downloads the packages.
+download_next_version() {
+  target_version=1.34.3 installed_by=deb planned_updates=$(printf '%s 1.33.4-1.1 1.34.3-1.1\n' kubeadm kubelet)
+  QUORATE_DIR=$work
+  for pair in kubeadm/updates:kubeadm updates:kubelet; do
+    install -D -t "${pair%:*}" "$lab_files/v1.34/deb/${pair#*:}"_*.deb
+    echo "$planned_updates" | grep "^${pair#*:} " >"${pair%:*}/planned"
+  done
+}
+
+edit_kubelets() { kubectl -n kube-system get configmap kubelet-config -o yaml | sed "$1" | kubectl replace -f -; }
+
+# The kubelet of 1.33 knows this feature gate, and that of 1.34 panics.
+test_configuration_that_kubeadm_will_write() {
+  gate='featureGates: {PodDisruptionConditions: true}' occasions=upgrade-worker before=$(cksum /var/lib/kubelet/*.*)
+  download_next_version
+  succeeds check_kubelet_configuration
+  edit_kubelets "s/^    kind: KubeletConfiguration/&\\n    $gate/"
+  refuses 'from the ConfigMap kubelet-config that fails.*PodDisruptionConditions' check_kubelet_configuration
+  succeeds eval 'occasions=reboot target_version=""; check_kubelet_configuration'
+  edit_kubelets /featureGates/d
+  mkdir patches
+  patches=$work/patches
+  echo 'imageGCHighThresholdPercent: 101' >patches/kubeletconfiguration.yaml
+  refuses "and $patches that fails.*imageGCHighThresholdPercent" check_kubelet_configuration
+  equal "$(cksum /var/lib/kubelet/*.*)" "$before"
+}
+
+# Nothing listens at its address.
+add_webhook() { # operation, resource, labels
+  kubectl create -f - <<WEBHOOK
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: dead}
+webhooks:
+- {name: dead.example.org, admissionReviewVersions: [v1], sideEffects: None, clientConfig: {url: "https://127.0.0.1:9/"},
+  objectSelector: {matchLabels: {$3}}, rules: [{apiGroups: [""], apiVersions: [v1], operations: [$1], resources: [$2]}]}
+WEBHOOK
+}
+
+fails() { ! call "$@"; }
+
+test_webhook_that_refuses_mirror_pods() {
+  succeeds check_mirror_pods
+  for case in 'CREATE/tier: control-plane/kube-apiserver is refused' 'CREATE/component: kube-scheduler/kube-scheduler is refused' \
+    'DELETE/tier: control-plane/kube-apiserver cannot be deleted'; do
+    add_webhook "${case%%/*}" pods "$(echo "$case" | cut -d / -f 2)"
+    await fails check_mirror_pods
+    refuses "${case##*/}.*dead.example.org" check_mirror_pods
+    kubectl delete validatingwebhookconfiguration dead
+    await call check_mirror_pods
+  done
+}
+
+# As kubespray sets a cluster up without a balancer. This host is the second control plane there.
+test_endpoint_that_is_the_first_control_plane() {
+  occasions=reboot check='need_check check_endpoint' first=https://192.0.2.11:6443
+  as_kubespray() { sed -i "s|server: .*|server: $first|" /etc/kubernetes/admin.conf; }
+  as_kubespray
+  succeeds eval "$check"
+  node_name=plane-2 kubelet_server=https://127.0.0.1:6443
+  sed -i "s|server: .*|server: $kubelet_server|" /etc/kubernetes/controller-manager.conf /etc/kubernetes/scheduler.conf
+  refuses 'your own clients may lose' check_endpoint
+  succeeds eval "$check"
+  restore_files
+  node_name=plane-1
+  blocks_after 'as_kubespray; occasions=upgrade-control-plane' 'address of plane-2 alone'
+  blocks_after 'occasions=reboot; sed -i "s|server: .*|server: $first|" /etc/kubernetes/scheduler.conf' 'scheduler of plane-1 uses only plane-2'
+  refuses 'kubelet of worker-1 uses only plane-2' eval 'kind=worker node_name=worker-1 kubelet_server=$first; check_endpoint'
+  kubectl -n kube-system delete configmap kube-proxy --ignore-not-found
+  for entry in "kube-proxy kubeconfig.conf=    server: $first" 'kubernetes-services-endpoint KUBERNETES_SERVICE_HOST=192.0.2.11'; do
+    kubectl -n kube-system create configmap "${entry%% *}" --from-literal "${entry#* }"
+    refuses "kube-system/${entry%% *} uses only plane-2" check_endpoint
+    kubectl -n kube-system delete configmap "${entry%% *}"
+  done
+  add_daemon_set cilium
+  kubectl set env daemonset/cilium KUBERNETES_SERVICE_HOST=192.0.2.11
+  refuses 'default/cilium uses only plane-2' check_endpoint
+  kubectl delete daemonset cilium
+}
+
 test_many_nodes() {
-  jq -n 'range(70) | {apiVersion: "v1", kind: "Node", metadata: {name: "a-\(.)", labels: {many: ""}},
-    status: {addresses: [{type: "InternalIP", address: "198.51.100.\(.)"}]}}' | kubectl create -f - >/dev/null
+  jq -n 'range(300) | {apiVersion: "v1", kind: "Node", metadata: {name: "a-\(.)", labels: {many: ""}},
+    status: {addresses: [{type: "InternalIP", address: "198.18.\(. / 200 | floor).\(. % 200)"}]}}' | kubectl create -f - >/dev/null
   discover
-  equal "${members%% *} $unlisted" '192.0.2.11 8'
+  equal "${members%% *} $(echo "$members" | wc -w)" '192.0.2.11 302'
   kubectl delete --raw '/api/v1/nodes?labelSelector=many' >/dev/null
 }
 

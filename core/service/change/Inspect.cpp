@@ -8,6 +8,7 @@
 #include "core/service/shared/SharedChecks.h"
 
 #include <QPointer>
+#include <QUuid>
 
 namespace quorate::service {
 namespace {
@@ -70,9 +71,11 @@ Async<CheckResults> inspectAll(Context& context, ClusterService& cluster,
 Async<CheckResults> inspectPlan(Context& context, ClusterService& cluster,
                                 const procedure::Plan& plan, const CheckResults& first)
 {
+    const QString round = QUuid::createUuid().toString(QUuid::Id128);
     std::vector<procedure::InspectionRequest> requests;
     for (const NodeId& node : run::nodesToInspect(plan)) {
         requests.push_back(run::inspectionRequest(plan, node));
+        requests.back().variables[QStringLiteral("check_round")] = round;
         if (procedure::createsCluster(plan.purpose)) {
             requests.back().variables[QStringLiteral("ssh_aliases")] =
                 sshAliasLines(*cluster.status()->snapshot);

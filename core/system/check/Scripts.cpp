@@ -93,8 +93,9 @@ QStringList providedTo(const Script& script)
           {"^(actions|preflight)", "batch_nodes"},
           {R"(^actions\.(\w+-certificates|discard-keys))", "replacement"},
           {R"(^actions\.(re)?set-property)", "service key value"},
-          {"^preflight", "package package_dir target_version actions ssh_aliases"},
-          {"^actions", "first_node source_version target_version new_revision stabilisation"}}) {
+          {"^preflight", "package package_dir target_version actions ssh_aliases check_round"},
+          {"^actions",
+           "run_id first_node source_version target_version new_revision stabilisation"}}) {
         if (script.field.contains(regex(fields))) {
             names += word(variables).split(u' ');
         }

@@ -177,16 +177,12 @@ control_plane_facts() {
     "scheduler-url=$(health_url kube-scheduler 10259)"
   served_certificates | sed 's/^/served=/'
   (identity=/etc/kubernetes/admin.conf api_get "$api_url/version" -f) >/dev/null 2>&1 || return 0
-  members_max=64 # Quorate proposes no more than these
   planes=$(node_addresses --request-timeout 5s -l node-role.kubernetes.io/control-plane) || return 0
   workers=$(node_addresses --request-timeout 5s -l '!node-role.kubernetes.io/control-plane') || return 0
   [ "$etcd_place" != elsewhere ] || [ -z "$planes" ] || echo "control-planes=$(echo "$planes" | wc -l)"
-  printf '%s\n' "$planes" "$workers" | awk -v own="$node_name" -v max="$members_max" '
-    NF > 1 && $1 != own && ++count <= max { list = list " " $2 }
-    END {
-      print "members=" substr(list, 2)
-      if (count > max) print "unlisted=" count - max
-    }'
+  printf '%s\n' "$planes" "$workers" | awk -v own="$node_name" '
+    NF > 1 && $1 != own { list = list " " $2 }
+    END { print "members=" substr(list, 2) }'
 }
 
 # OPTION… Prints "NAME ADDRESS…" for each node.
@@ -315,20 +311,6 @@ node_configuration() (
     "nodeRegistration: {name: \"$node_name\", criSocket: \"$(runtime_socket)\"}" \
     ${patches:+"patches: {directory: \"$patches\"}"} \
     "localAPIEndpoint: {advertiseAddress: \"${address:-192.0.2.1}\"${address:+, bindPort: ${api_url##*:}}}"
-)
-
-# Prints the manifests that the kubeadm $program would write, as lines of COMPONENT.PATH=VALUE. "kubeadm upgrade diff"
-# leaves out etcd and patches.
-generated_manifests() (
-  configuration=$(node_configuration "$("$program" version -o short | tr -d v)") || exit
-  made=$(printf '%s\n' "$configuration" | with_manifest_proxy isolated sh -ec 'cat >config
-    mount -t tmpfs tmpfs /etc/kubernetes/manifests
-    for phase in "control-plane all" "etcd local"; do
-      "$0" init phase $phase --config config >log 2>&1 || { grep -v "^To see the stack" log | tail -n 2 >&2; exit 1; }
-    done
-    cd /etc/kubernetes/manifests && for file in *.yaml; do echo "${file%.yaml}:"; sed "s/^/  /" "$file"; done' \
-    "$program") || exit
-  printf '%s\n' "$made" | yaml_flatten
 )
 
 present_manifests() (
@@ -521,26 +503,6 @@ check_skew() (
   [ -z "$behind" ] || die "These kubelets would be more than $minors_max minor versions behind the API server: $behind."
 )
 
-# A control plane's own components are meant to use its own API server.
-check_endpoint() (
-  planes=$(observe node_addresses -l node-role.kubernetes.io/control-plane)
-  [ "$(echo "$planes" | wc -l)" -gt 1 ] || not_applicable
-  plane_at() {
-    addresses=$(addresses_of "$1")
-    [ "$(echo "$addresses" | wc -l)" -gt 1 ] ||
-      echo "$planes" | awk -v address="$addresses" '{ for (n = 2; n <= NF; n++) if ($n == address) print $1 }'
-  }
-  owner=$(plane_at "$kubelet_server")
-  [ "${owner:-$node_name}" = "$node_name" ] ||
-    die "The kubelet of $node_name uses only $owner ($kubelet_server), and is cut off while that restarts."
-  is_control_plane || exit 0
-  for url in "$(cluster_setting controlPlaneEndpoint)" "$(kubeconfig_field /etc/kubernetes/admin.conf server)"; do
-    owner=$(plane_at "$url")
-    [ -z "$owner" ] || [ "$owner:${url%%:*}" = "$node_name:https" ] ||
-      die "The endpoint $url is the address of $owner alone, so clients lose the API while it restarts."
-  done
-)
-
 # "kubeadm upgrade apply" fails unless a Job of its own completes within 15 s.
 # A dry run shows whether its pod would be admitted.
 check_test_job() (
@@ -596,7 +558,7 @@ pull_images() (
 # With --version, a server reads its flags and feature gates, and exits. The pods get none of the host's files.
 try_images() (
   patience_seconds=180 pod=quorate-trial-$(printf %s "$node_name" | cksum | cut -d ' ' -f 1)
-  made=$(generated_manifests) || exit
+  made=$(generated_manifests) && try_mirror_pods || exit
   kube -n kube-system delete pod "$pod" --ignore-not-found --now
   trap 'kube -n kube-system delete pod "$pod" --now --wait=false >/dev/null' EXIT
   {
@@ -674,6 +636,7 @@ while_quorum_is_safe() (
   patience_seconds=60 manifest=/etc/kubernetes/manifests/etcd.yaml
   [ "$etcd_place" = pod ] || exec "$@"
   others=$(other_members) && before=$(stat -c '%i %z' "$manifest") || exit
+  [ -n "$others" ] || exec "$@"
   eventually "$patience_seconds" members_are_healthy $others || exit
   is_untouched() { [ "$(stat -c '%i %z' "$manifest" 2>&1)" = "$before" ]; }
   "$@" &
@@ -769,7 +732,7 @@ upgrade_node() (
 )
 
 # A new kubelet may restart every container, and so etcd.
-install_kubelet() { for_kubelet updates_install && etcd_can_stop; }
+install_kubelet() { for_kubelet updates_install && etcd_can_stop && restart_replaced_crio; }
 
 # A kubelet must not be newer than any API server that it reaches.
 api_servers_are_upgraded() (

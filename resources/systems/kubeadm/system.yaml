@@ -19,7 +19,7 @@ settings:
   - {id: skip-phases, title: Phases of kubeadm's upgrade to skip, default: ""}
   - {id: etcd-upgrade, title: Let kubeadm upgrade etcd (true or false), default: "true"}
   - {id: certificate-renewal, title: Let an upgrade renew the certificates (true or false), default: "true"}
-  - {id: companion-packages, default: cri-tools kubernetes-cni}
+  - {id: companion-packages, default: cri-tools kubernetes-cni cri-o}
   - {id: dnf-repository, title: Has no effect (the excludes of every repository are found), default: kubernetes}
   - {id: node-name, title: Name of the node in Kubernetes, default: ""}
   - {id: members, title: Addresses of the other nodes, default: ""}
@@ -49,13 +49,12 @@ discover:
     | ([$text | splits("\n") | capture("^served=(?<key>\\S+) (?<value>\\S+)")] | from_entries) as $served
     | {found: ($pairs.kind != null),
        settings: (($previous // {} | del(.patches, .["ignore-preflight-errors", "skip-phases", "etcd-upgrade", "certificate-renewal"]))
-         + ($pairs // {} | del(.certificate, .served, .missing, .unlisted) | with_entries(select(.value != "")))
+         + ($pairs // {} | del(.certificate, .served, .missing) | with_entries(select(.value != "")))
          | if .["etcd-place"] == "service" and $previous["etcd-place"] == "pod" then .["etcd-place"] = "pod" else . end),
        certificates: [$text | splits("\n") | capture("^certificate=(?<file>.+)")
          | .use = (.file | if test("ca\\.crt$") then "CA" else sub(".*/(?<folder>etcd)/"; "etcd-") | sub(".*/"; "") | sub("(-client-current)?\\.[a-z]+$"; "") end)
          | .served = [$served[.file] | values]],
-       problems: [($pairs.missing | values | "\(.) is not installed, so Kubernetes cannot be asked. Install it."),
-                  ($pairs.unlisted | values | "The cluster has more workers than discovery lists (\(.) more). Name them too when you connect.")]}
+       problems: [($pairs.missing | values | "\(.) is not installed, so Kubernetes cannot be asked. Install it.")]}
 
 poll:
   answers:
@@ -75,6 +74,7 @@ poll:
     etcd_health: {from: etcd}
     etcd_states: {from: etcd}
   # The API server reads a node through etcd's quorum, so a control plane that serves proves that there is one.
+  # The only member of etcd is not called its leader, because there is nobody to hand over to.
   # With an external etcd, each control plane stands for one member. The further members count as voters that are not connected.
   jq: |
     def why: (.error // "") + (.text // "") | (split("\n")[0] // "no response") | sub("^curl: \\([0-9]+\\) "; "");
@@ -114,7 +114,7 @@ poll:
         roles: [(select($votes) | "etcd member"), (select($serves) | "API server")],
         version: (if $own.status then $versions | min_by(split(".") | map(tonumber)) else null end),
         components: {"API server": (if $versions[0] != $versions[1] then $versions[1] else null end)},
-        leader: ($stacked and $status.leader != null and $status.leader == $status.header.member_id),
+        leader: ($stacked and (.etcd.json[1].members | length) != 1 and $status.leader != null and $status.leader == $status.header.member_id),
         cluster: $status.header.cluster_id,
         member: $settings.node_name,
         voters: (if $has_further_voters then $external | length
@@ -149,7 +149,7 @@ preflight:
     title: The node can be drained
     host: any control-plane
     run: check_drain
-    cure: Scale the workload up, relax its disruption budget, or move the pods yourself.
+    cure: Scale the workload up, relax its disruption budget, or move the pods yourself. A batch may have to be smaller.
     before: [drain-for-work]
   endpoint:
     title: No client depends on one control plane
@@ -162,8 +162,8 @@ preflight:
     run: check_manifest_copies
     cure: On one host at a time, move the copy out of /etc/kubernetes/manifests. This restarts the pod, so wait until the node is ready again.
   configuration:
-    title: The kubelet accepts the configuration on disk
-    run: for_kubelet with_next_program try_kubelet
+    title: The kubelet accepts its configuration
+    run: check_kubelet_configuration
     cure: Correct the kubelet's flags, or its configuration on the host and in the ConfigMap kubelet-config.
     before: [drain-for-work, reboot]
   kubelet-files:
@@ -237,6 +237,11 @@ preflight:
     title: kubeadm's test Job can run
     run: check_test_job
     cure: Correct the quota, policy or webhook that refuses pods in kube-system.
+    before: [upgrade-control-plane]
+  mirror-pods:
+    title: The mirror pods of the control plane would be admitted
+    run: check_mirror_pods
+    cure: Repair the webhook or policy, or exempt kube-system from it.
     before: [upgrade-control-plane]
   version-skew:
     title: Every kubelet can work with the new API server
@@ -358,6 +363,7 @@ actions:
       service_runs_program && { ! is_control_plane || api_server_runs "${version%%-*}"; } || echo restart=yes
       list_changes_to "$version" $packages
     run: for_kubeadm updates_download; for_kubelet updates_download
+  patch-os: {updates: host_updates, run: releasing_crio patch_os $packages}
   pull-images: {run: with_next_kubeadm pull_images, takes-node-away: false, repeatable: true, parallel: true}
   try-images: {run: with_next_kubeadm try_images, takes-node-away: false, repeatable: true, parallel: true}
   kubeadm-checks: {run: with_next_kubeadm kubeadm_checks, takes-node-away: false, repeatable: true}

@@ -27,6 +27,9 @@ QString backupName(const NodeId& node, const act::Command& command, const QStrin
 QByteArray variablesScript(const NodeId& node, const act::Command& command, const QString& key)
 {
     Variables variables = command.variables;
+    if (key.contains(u'/')) { // the key of a single action has no parts
+        variables.try_emplace(QStringLiteral("run_id"), key.section(u'/', 0, 0));
+    }
     if (!command.backup.isEmpty()) {
         variables[QStringLiteral("backup")] =
             QLatin1String("backups/") + backupName(node, command, key);

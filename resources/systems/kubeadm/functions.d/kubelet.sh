@@ -74,14 +74,14 @@ kubelet_check_swap() (
   die "The kubelet would not start, because the next boot turns swap on: $coming."
 )
 
-# The kubelet has no dry run. It validates everything before it starts, and an invalid value keeps it from
+# [FLAG…] The kubelet has no dry run. It validates everything before it starts, and an invalid value keeps it from
 # getting further.
 try_kubelet() (
   flags=$(unit_command "$(unit_environment)" | sed 1d)
   # From 1.35 on, kubeadm removes this flag from its own file.
   ! grep -qs pod-infra-container-image /var/lib/kubelet/kubeadm-flags.env ||
     flags=$(printf '%s\n' "$flags" | grep -v pod-infra-container-image)
-  said=$(printf '%s\n' "$flags" --max-pods=-1 --container-runtime-endpoint=unix:///nonexistent |
+  said=$(printf '%s\n' "$flags" "$@" --max-pods=-1 --container-runtime-endpoint=unix:///nonexistent |
     timeout 30 xargs -d '\n' "$program" 2>&1) || true
   said=$(printf '%s\n' "$said" | grep -m 1 'command failed\|^panic: ' |
     sed 's/.*"command failed" err="//; s/, path: .*//; s/"$//')
