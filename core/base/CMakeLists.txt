@@ -9,6 +9,7 @@ quorate_library(NAME base
     HostOutput.cpp
     Json.cpp
     Log.cpp
+    PackedJson.cpp
     PlainFile.cpp
     Retry.cpp
     Secret.cpp
@@ -20,4 +21,4 @@ quorate_library(NAME base
     Version.cpp
     VisibleText.cpp
   LINKS quorate::os tl::expected
-  PRIVATE_LINKS OpenSSL::Crypto)
+  PRIVATE_LINKS OpenSSL::Crypto ZLIB::ZLIB)

@@ -2,12 +2,18 @@
 #include "core/domain/RunRecord.h"
 
 #include "core/base/Json.h"
+#include "core/base/PackedJson.h"
 #include "core/base/VisibleText.h"
 
 #include <QRegularExpression>
 
 namespace quorate {
 namespace {
+
+/// A longer record is compressed. It has a format of its own, so that 0.5 says why it cannot read
+/// it.
+constexpr qsizetype kPlainRecordBytesMax = 256LL * 1024;
+constexpr int kPackedRecordFormat = 2;
 
 QString recordedText(const QString& text) { return visibleText(text.left(kRecordTextMax)); }
 
@@ -43,15 +49,7 @@ void readProgress(JsonReader& in, RunRecord& record)
     }
 }
 
-} // namespace
-
-bool isPlainRunId(const QString& id)
-{
-    static const QRegularExpression plain(QStringLiteral(R"(\A[a-z0-9][a-z0-9-]{0,39}\z)"));
-    return plain.match(id).hasMatch();
-}
-
-QJsonObject toJson(const RunRecord& record)
+QJsonObject plainRecordJson(const RunRecord& record)
 {
     QJsonArray steps;
     for (const RecordedStep& step : record.steps) {
@@ -95,9 +93,29 @@ QJsonObject toJson(const RunRecord& record)
             {QStringLiteral("checkpoint"), record.checkpoint}};
 }
 
+} // namespace
+
+bool isPlainRunId(const QString& id)
+{
+    static const QRegularExpression plain(QStringLiteral(R"(\A[a-z0-9][a-z0-9-]{0,39}\z)"));
+    return plain.match(id).hasMatch();
+}
+
+QJsonObject toJson(const RunRecord& record)
+{
+    QJsonObject object = packedJson(plainRecordJson(record), kPlainRecordBytesMax);
+    if (isPacked(object)) {
+        object[u"format"] = kPackedRecordFormat;
+    }
+    return object;
+}
+
 Result<RunRecord> runRecordFrom(const QByteArray& json)
 {
-    const auto object = parseJsonObject(json, {.bytesMax = kRecordBytesMax});
+    auto object = parseJsonObject(json, {.bytesMax = kRecordBytesMax});
+    if (object && object->value(u"format") == kPackedRecordFormat) {
+        object = unpackedJson(*object);
+    }
     if (!object) {
         return fail(object.error());
     }

@@ -1,8 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/SnapshotJson.h"
 
+#include "core/base/PackedJson.h"
+#include "core/domain/ClusterSize.h"
+
 namespace quorate::run {
 namespace {
+
+/// A longer snapshot is compressed, because a journal has several for each node of its cluster.
+constexpr qsizetype kPlainSnapshotBytesMax = 64LL * 1024;
 
 /// Writes only the fields that are set, so that an empty `optional` survives a round trip.
 class Writer {
@@ -424,12 +430,17 @@ QJsonObject toJson(const ClusterSnapshot& snapshot)
         one.put("last", record.last ? std::optional(toJson(*record.last)) : std::nullopt);
         return one.object();
     });
-    return out.object();
+    return isLargeCluster(snapshot.nodes.size()) ? packedJson(out.object(), kPlainSnapshotBytesMax)
+                                                 : out.object();
 }
 
 Result<ClusterSnapshot> snapshotFromJson(const QJsonObject& object)
 {
-    JsonReader in(object);
+    const Result<QJsonObject> unpacked = unpackedJson(object);
+    if (!unpacked) {
+        return fail(unpacked.error());
+    }
+    JsonReader in(*unpacked);
     ClusterSnapshot snapshot;
     snapshot.identity = identityIn(in);
     snapshot.takenAt = in.time("takenAt");
