@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/os/OpenFiles.h"
 #include "core/os/Os.h"
 
 #include <QFile>
@@ -14,7 +15,7 @@ namespace quorate::os {
 
 Family family() { return Family::Linux; }
 
-void prepareProcess() {}
+void prepareProcess() { allowManyOpenFiles(); }
 
 std::chrono::nanoseconds steadyNow()
 {

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/os/OpenFiles.h"
 #include "core/os/Os.h"
 
 #import <Foundation/Foundation.h>
@@ -10,6 +11,7 @@ Family family() { return Family::MacOs; }
 
 void prepareProcess()
 {
+    allowManyOpenFiles();
     // A program started from the Finder lacks the folders of Homebrew and MacPorts.
     qputenv("PATH", qgetenv("PATH") + ":/opt/homebrew/bin:/usr/local/bin:/opt/local/bin");
     // App Nap delays the timers of a hidden window, which Quorate would take for sleep.

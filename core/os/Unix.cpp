@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/os/OpenFiles.h"
 #include "core/os/Os.h"
 #include "core/os/Workstation.h"
 
@@ -195,6 +196,16 @@ void killOwnGroup()
 {
     if (::getsid(0) == ::getpgrp()) {
         ::kill(0, SIGKILL);
+    }
+}
+
+void allowManyOpenFiles()
+{
+    constexpr rlim_t kOpenFilesWanted = 10'240; // the most that macOS grants
+    rlimit limit{};
+    if (::getrlimit(RLIMIT_NOFILE, &limit) == 0 && limit.rlim_cur < kOpenFilesWanted) {
+        limit.rlim_cur = std::min(kOpenFilesWanted, limit.rlim_max);
+        ::setrlimit(RLIMIT_NOFILE, &limit);
     }
 }
 
