@@ -13,9 +13,13 @@ const NodeRecord* ClusterSnapshot::node(const NodeId& id) const
 
 NodeKinds ClusterSnapshot::kinds() const
 {
+    // An answer that lists no members does not have the kinds of all nodes either.
+    const auto rank = [](const Observation& answer) {
+        return std::pair(!answer.cluster.members.empty(), answer.observedAt);
+    };
     const Observation* newest = nullptr;
     for (const NodeRecord& record : nodes) {
-        if (record.last && (newest == nullptr || record.last->observedAt > newest->observedAt)) {
+        if (record.last && (newest == nullptr || rank(*record.last) > rank(*newest))) {
             newest = &*record.last;
         }
     }

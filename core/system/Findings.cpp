@@ -3,13 +3,14 @@
 
 #include "core/base/Json.h"
 #include "core/base/VisibleText.h"
-#include "core/procedure/yaml/YamlReader.h"
 
 namespace quorate::systems {
 namespace {
 
 constexpr qsizetype kFindingsMax = 100; ///< certificates, and problems, of one host
 constexpr qsizetype kProblemMax = 500;  ///< characters
+/// In characters. A setting may list the addresses of all nodes.
+constexpr qsizetype kFoundValueMax = 64LL * 1024;
 
 QString shownFinding(const QString& text)
 {
@@ -38,7 +39,7 @@ Variables foundValues(JsonReader& in, const char* key)
     for (auto it = object.begin(); it != object.end(); ++it) {
         const QString text = it->toVariant().toString();
         if (it->isArray() || it->isObject() || visibleText(text) != text
-            || text.size() > procedure::yaml::MapReader::kTextMax) {
+            || text.size() > kFoundValueMax) {
             in.reject(key, Text::tr("one line of text for \"%1\"").arg(shownFinding(it.key())));
         } else if (!it->isNull()) {
             values[it.key()] = text;

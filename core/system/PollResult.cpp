@@ -3,6 +3,7 @@
 
 #include "core/base/Json.h"
 #include "core/base/VisibleText.h"
+#include "core/domain/ClusterSize.h"
 #include "core/domain/Figures.h"
 #include "core/domain/HostNotes.h"
 #include "core/domain/OwnWords.h"
@@ -249,6 +250,21 @@ NodeKinds readKinds(JsonReader& in, const NodeId& node, const std::vector<Cluste
     return kinds;
 }
 
+/// In a large cluster only the voters describe it, or a snapshot would grow with the square of the
+/// nodes. Any other host keeps its own kind and those of the voters, which may never respond.
+bool leavesViewToVoters(Observation& seen, std::size_t hosts)
+{
+    const auto isVoter = [](const auto& entry) { return entry.second.isVoter; };
+    NodeKinds& kinds = seen.cluster.kinds;
+    const bool hasVoter = kinds.size() < hosts || std::ranges::any_of(kinds, isVoter);
+    if (!isLargeCluster(hosts) || seen.self.voter || seen.cluster.voters || !hasVoter) {
+        return false;
+    }
+    std::erase_if(kinds,
+                  [&](const auto& entry) { return !isVoter(entry) && entry.first != seen.node; });
+    return true;
+}
+
 /// The members are the hosts that the operator listed, plus any voters beyond their number. All are
 /// marked as voters, so that all are judged; their kinds decide which of them are counted.
 void listMembers(ClusterView& view, const std::vector<ClusterFileNode>& hosts,
@@ -347,7 +363,9 @@ Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, 
     if (in.error()) {
         return fail(badOutput(in.error()->message));
     }
-    listMembers(observation.cluster, hosts, definition);
+    if (!leavesViewToVoters(observation, hosts.size())) {
+        listMembers(observation.cluster, hosts, definition);
+    }
     return observation;
 }
 

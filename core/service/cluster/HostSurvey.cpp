@@ -12,7 +12,7 @@
 namespace quorate::service {
 namespace {
 
-constexpr qsizetype kProposedMembersMax = 64;
+constexpr qsizetype kProposedMembersMax = ClusterFile::kNodesMax - 1;
 
 using Sighting = std::optional<HostReport>; ///< nullopt: the system does not run there
 

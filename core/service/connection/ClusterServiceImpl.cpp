@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/connection/ClusterServiceImpl.h"
 
+#include "core/domain/ClusterSize.h"
 #include "core/domain/ClusterTraits.h"
 #include "core/quorum/LostSight.h"
 #include "core/quorum/Service.h"
@@ -157,10 +158,11 @@ Async<StatusPtr> ClusterServiceImpl::refreshReady()
 
 void ClusterServiceImpl::publishSoon()
 {
-    if (!m_link.polls()->isAnyUnderWay()) {
+    const std::size_t nodes = m_link.polls()->records().size();
+    if (!isLargeCluster(nodes) && !m_link.polls()->isAnyUnderWay()) {
         m_publishSoon.start(0); // that was the last response
     } else if (!m_publishSoon.isActive()) {
-        m_publishSoon.start(kPublishDelay);
+        m_publishSoon.start(std::max(kPublishDelay, collectingTime(nodes)));
     }
 }
 

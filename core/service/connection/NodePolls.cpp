@@ -2,6 +2,7 @@
 #include "core/service/connection/NodePolls.h"
 
 #include "core/base/Log.h"
+#include "core/domain/ClusterSize.h"
 #include "core/platform/PollRest.h"
 
 #include <algorithm>
@@ -82,7 +83,7 @@ NodePolls::NodePolls(platform::Platform& platform, const Clock& clock,
         poll.limit->setSingleShot(true);
         connect(poll.limit, &QTimer::timeout, this, [this, index] { onPartOver(index); });
     }
-    m_beat.setInterval(m_limits.foreground);
+    m_beat.setInterval(std::max(m_limits.foreground, routinePollInterval(nodes.size()) / 2));
     m_beat.setTimerType(interval() >= kWakeTogether ? Qt::VeryCoarseTimer : Qt::PreciseTimer);
     connect(&m_beat, &QTimer::timeout, this, &NodePolls::beat);
     if (m_limits.first > m_limits.answer) {
@@ -249,7 +250,7 @@ void NodePolls::sayWaiting()
         Q_EMIT waiting(
             names.isEmpty()
                 ? Text()
-                : Text::tr("Waiting for the first response from %1…").arg(Text::list(names)));
+                : Text::tr("Waiting for the first response from %1…").arg(nodeList(names)));
     }
 }
 
@@ -345,7 +346,9 @@ void NodePolls::scheduleNext(std::size_t index)
         return;
     }
     poll.dueAt = now + std::clamp(interval() - since, Millis(0), interval());
-    if (m_records[index].isReachable()) {
+    if (poll.isAdopted && isLargeCluster(m_polls.size())) { // the other poller takes its time
+        poll.dueAt = now + routinePollInterval(m_polls.size()) + m_limits.background / 2;
+    } else if (m_records[index].isReachable()) {
         if (m_limits.rests) {
             poll.dueAt = std::max(poll.dueAt, now + platform::restAfterPoll(since));
         }
@@ -390,9 +393,10 @@ void NodePolls::beat()
     const TimePoint now = m_clock.now() + m_limits.foreground / 2; // rounds to the nearest beat
     const Millis calm = calmInterval();
     const bool isRoundDue = std::ranges::any_of(m_polls, [&](const Poll& poll) {
+        const Millis due =
+            std::min(calm, std::max(poll.startedAt - m_changedAt, m_limits.foreground));
         return poll.resting
-               && now - poll.startedAt >= std::min(
-                      calm, std::max(poll.startedAt - m_changedAt, m_limits.foreground));
+               && now - poll.startedAt >= std::max(due, routinePollInterval(m_polls.size()));
     });
     for (std::size_t index = 0; index < m_polls.size(); ++index) {
         const Poll& poll = m_polls[index];

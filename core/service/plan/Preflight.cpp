@@ -88,10 +88,10 @@ Async<CheckResults> routinePreflight(Context& context, const ProcedureLibrary& l
         return ready<CheckResults>(results);
     }
     std::vector<procedure::InspectionRequest> hosts;
+    const bool takesBackups = cluster.platform().capabilities().can(act::TakeBackup{});
     for (const ClusterFileNode& node : cluster.clusterFile().nodes) {
         hosts.push_back({.node = node.id});
-        if (kindOf(status->assessment.kinds, node.id).isUpgraded
-            && cluster.platform().capabilities().can(act::TakeBackup{})) {
+        if (kindOf(status->assessment.kinds, node.id).isUpgraded && takesBackups) {
             hosts.back().acts.emplace_back(act::TakeBackup{});
         }
     }

@@ -234,31 +234,33 @@ Async<Inspection> withSharedChecks(Context& context, ClusterService& cluster,
         || !cluster.platform().capabilities().sharesHosts) {
         return ready<Inspection>(own);
     }
-    return andThen(
-        refreshSharers(context, cluster), [&context, &cluster, request, own](const StatusPtr&) {
-            const bool isBefore = request.moment == InspectionRequest::Moment::Before;
-            Inspection found = own;
-            std::vector<Async<Inspection>> more;
-            QStringList connected{cluster.status()->identity.system.id};
-            const Sharers sharers = sharersOf(context, cluster);
-            for (const Sharer& sharer : sharers) {
-                if (sharer.ours == request.node && isBefore) {
-                    connected.append(sharer.cluster->status()->identity.system.id);
-                    found.checks.push_back(sharerCanSpareHost(
-                        context, sharer, sharedInBatch(sharer, sharers, request.batch)));
-                    more.push_back(sharerPreflight(sharer, own));
-                } else if (sharer.ours == request.node) {
-                    found.checks.push_back(sharerIsBack(sharer));
-                }
+    const Async<StatusPtr> fresh = needsFreshSharers(context, cluster, request.node)
+                                       ? refreshSharers(context, cluster)
+                                       : ready<StatusPtr>(cluster.status());
+    return andThen(fresh, [&context, &cluster, request, own](const StatusPtr&) {
+        const bool isBefore = request.moment == InspectionRequest::Moment::Before;
+        Inspection found = own;
+        std::vector<Async<Inspection>> more;
+        QStringList connected{cluster.status()->identity.system.id};
+        const Sharers sharers = sharersOf(context, cluster);
+        for (const Sharer& sharer : sharers) {
+            if (sharer.ours == request.node && isBefore) {
+                connected.append(sharer.cluster->status()->identity.system.id);
+                found.checks.push_back(sharerCanSpareHost(
+                    context, sharer, sharedInBatch(sharer, sharers, request.batch)));
+                more.push_back(sharerPreflight(sharer, own));
+            } else if (sharer.ours == request.node) {
+                found.checks.push_back(sharerIsBack(sharer));
             }
-            if (isBefore) {
-                more.push_back(unconnectedSystems(context, cluster, request.node, connected));
-            }
-            return all<Inspection>(std::move(more))
-                .then([found](const std::vector<Result<Inspection>>& parts) {
-                    return mergedInspections(found, parts);
-                });
-        });
+        }
+        if (isBefore) {
+            more.push_back(unconnectedSystems(context, cluster, request.node, connected));
+        }
+        return all<Inspection>(std::move(more))
+            .then([found](const std::vector<Result<Inspection>>& parts) {
+                return mergedInspections(found, parts);
+            });
+    });
 }
 
 } // namespace quorate::service

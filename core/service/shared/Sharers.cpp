@@ -3,6 +3,7 @@
 
 #include "core/base/Async.h"
 #include "core/base/Log.h"
+#include "core/domain/ClusterSize.h"
 #include "core/domain/HostName.h"
 #include "core/service/cluster/ClusterRegistry.h"
 #include "core/system/Folders.h"
@@ -132,6 +133,21 @@ Async<StatusPtr> refreshSharers(const Context& context, ClusterService& cluster)
                 return isWhole ? Result<StatusPtr>(alive->status()) : fail(cancelledError());
             });
     });
+}
+
+bool needsFreshSharers(const Context& context, const ClusterService& cluster, const NodeId& node)
+{
+    const StatusPtr status = cluster.status();
+    const QString machine = storedMachine(context, status->identity.id, node);
+    if (!isLargeCluster(status->snapshot->nodes.size()) || machine.isEmpty()) {
+        return true;
+    }
+    const auto mayShare = [&](const ClusterId& id) {
+        return id != status->identity.id
+               && mayUseMachine(context, *context.clusters->profile(id), machine);
+    };
+    return context.clusters != nullptr
+           && std::ranges::any_of(context.clusters->clusters(), mayShare);
 }
 
 Sharers sharersOf(const Context& context, ClusterService& cluster)

@@ -162,6 +162,18 @@ TEST_F(CtlHosts, proposalsAreValidatedAndUseTheOperatorsNames)
                                testing::HasSubstr("9 more members")));
 }
 
+TEST_F(CtlHosts, hundredsOfMembersAreProposed)
+{
+    constexpr int kMembers = 300;
+    QByteArrayList members;
+    for (int number = 0; number < kMembers; ++number) {
+        members.append("\"w" + QByteArray::number(number) + ".example\"");
+    }
+    hosts.write("a/members", '[' + members.join(',') + ']');
+    EXPECT_EQ(std::ranges::count(membersAfter("discover a --ssh-config ~/config"), ' '),
+              kMembers - 1);
+}
+
 TEST_F(CtlHosts, connectReportsProblemsAndHostsThatCannotBeAsked)
 {
     hosts.write(

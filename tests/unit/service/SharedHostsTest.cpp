@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/domain/HostName.h"
 #include "core/procedure/plan/Duties.h"
 #include "core/service/shared/Sharers.h"
+#include "tests/fixtures/FixtureServices.h"
+#include "tests/fixtures/ManyWorkers.h"
+#include "tests/support/TempDir.h"
 
 #include <gtest/gtest.h>
 
@@ -45,6 +49,23 @@ TEST(SharedHosts, DutiesSurroundOnlyWhatAffectsTheSharedHost)
     }
     EXPECT_EQ(steps, "prepare move drain+ patch-os rejoin wait resume- patch-os restart ");
     EXPECT_EQ(plan.obligations.size(), 1U);
+}
+
+TEST(SharedHostsOfManyNodes, TheClusterIsNotPolledForEachNodeWhoseHostIsKnown)
+{
+    const test::TempDir folder;
+    const auto clock = std::make_shared<ManualClock>();
+    const auto store = store::Store::open(folder.path(u"store.db"_qs), *clock).value();
+    const auto secrets = secret::makeMemoryStore();
+    const Context context{.store = *store, .clock = clock, .secrets = *secrets};
+    const fixtures::FixtureClusterService large(fixtures::manyWorkers(40));
+    const fixtures::FixtureClusterService small(fixtures::manyWorkers(4));
+    Observation seen{.node = fixtures::workerId(1)};
+    seen.self.facts[kMachineFact.toString()] = u"machine name boot"_qs;
+    rememberMachine(context, large.status()->identity.id, seen);
+    EXPECT_FALSE(needsFreshSharers(context, large, seen.node));
+    EXPECT_TRUE(needsFreshSharers(context, large, fixtures::workerId(2)));
+    EXPECT_TRUE(needsFreshSharers(context, small, seen.node));
 }
 
 } // namespace

@@ -18,6 +18,8 @@ constexpr Millis kRestartReportLife = Seconds(5);
 constexpr Millis kFindingsAgeMax = std::chrono::minutes(10);
 /// A first poll waits this long for the kinds of the other hosts, which decide who votes.
 constexpr Millis kKindsWait = Seconds(5);
+/// Each may be a new login, and ask the service for a list of its members.
+constexpr std::size_t kDiscoveriesAtOnceMax = 32;
 
 /// A stored record without a kind that may have passed by the time it is read, such as learner.
 QJsonObject withoutTransientKind(const systems::Definition& definition, QJsonObject stored)
@@ -44,6 +46,7 @@ Discoverer::Discoverer(Hosts& hosts, const PlatformRequest& request)
     : m_hosts(hosts)
     , m_request(request)
     , m_jq(hosts.definition())
+    , m_throttle(kDiscoveriesAtOnceMax)
 {
     const systems::Definition& definition = *hosts.definition();
     if (!request.loadFindings || definition.discover.jq.isEmpty()) {
@@ -82,11 +85,25 @@ systems::Findings Discoverer::findings(const NodeId& node) const
         return {};
     }
     systems::Findings all = known->second.findings;
-    if (const QString& kind = known->second.polledKind;
-        !kind.isEmpty() && systems::checkKind(*m_hosts.definition(), kind)) {
-        all.settings[kKindSetting] = kind;
+    if (const std::optional<QString> kind = foundKind(node)) {
+        all.settings[kKindSetting] = *kind;
     }
     return all;
+}
+
+std::optional<QString> Discoverer::foundKind(const NodeId& node) const
+{
+    const auto known = m_known.find(node);
+    if (known == m_known.end()) {
+        return std::nullopt;
+    }
+    if (const QString& kind = known->second.polledKind;
+        !kind.isEmpty() && systems::checkKind(*m_hosts.definition(), kind)) {
+        return kind;
+    }
+    const Variables& settings = known->second.findings.settings;
+    const auto found = settings.find(kKindSetting);
+    return found == settings.end() ? std::nullopt : std::optional(found->second);
 }
 
 Result<Discovered> Discoverer::take(const NodeId& node, const QJsonObject& answers,
@@ -100,6 +117,7 @@ Result<Discovered> Discoverer::take(const NodeId& node, const QJsonObject& answe
             known.output = output;
             known.findings = found;
         }
+        m_hosts.forgetVariables(node);
         known.isExpired = false;
         known.isOutdated = false;
         known.examinedAt = known.foundAt = m_hosts.now();
@@ -116,38 +134,44 @@ Async<Discovered> Discoverer::discover(NodeId node)
     });
 }
 
+Async<Discovered> Discoverer::askHost(const NodeId& node)
+{
+    const Variables given = m_hosts.variables(node, systems::HostSetting::Source::Cluster);
+    return andThen(collectAnswers(m_hosts, node, m_hosts.definition()->discover.answers, given,
+                                  kDiscoveryTimeout),
+                   [this, node, given](const PollOutput& collected) {
+                       QJsonObject answers;
+                       for (const auto& [name, answer] : collected.answers) {
+                           answers[name] = answer.toJson();
+                       }
+                       QJsonObject input = answers;
+                       input[systems::kPreviousSettings] =
+                           m_known[node].findings.isFound ? m_known[node].output.value(u"settings")
+                                                          : QJsonValue();
+                       return m_hosts.then<Discovered>(
+                           m_jq.discover(input, node.value, given),
+                           [this, node, answers](const Result<QJsonObject>& output) {
+                               const auto taken = output.and_then(
+                                   [&](const QJsonObject& of) { return take(node, answers, of); });
+                               return taken ? *taken
+                                            : Discovered{.answers = answers,
+                                                         .output = output.value_or(QJsonObject()),
+                                                         .error = taken.error()};
+                           });
+                   });
+}
+
 Async<Discovered> Discoverer::examine(NodeId node)
 {
     Async<Discovered> out = m_known[node].waiting.emplace_back().future();
     if (m_known[node].waiting.size() > 1) {
         return out;
     }
-    const Variables given = m_hosts.variables(node, systems::HostSetting::Source::Cluster);
-    const auto examined =
-        andThen(collectAnswers(m_hosts, node, m_hosts.definition()->discover.answers, given,
-                               kDiscoveryTimeout),
-                [this, node, given](const PollOutput& collected) {
-                    QJsonObject answers;
-                    for (const auto& [name, answer] : collected.answers) {
-                        answers[name] = answer.toJson();
-                    }
-                    QJsonObject input = answers;
-                    input[systems::kPreviousSettings] =
-                        m_known[node].findings.isFound ? m_known[node].output.value(u"settings")
-                                                       : QJsonValue();
-                    return m_hosts.then<Discovered>(
-                        m_jq.discover(input, node.value, given),
-                        [this, node, answers](const Result<QJsonObject>& output) {
-                            const auto taken = output.and_then(
-                                [&](const QJsonObject& of) { return take(node, answers, of); });
-                            return taken ? *taken
-                                         : Discovered{.answers = answers,
-                                                      .output = output.value_or(QJsonObject()),
-                                                      .error = taken.error()};
-                        });
-                });
+    const auto examined = m_throttle.run<Discovered>([this, node] { return askHost(node); });
     deliver(examined, &m_jq, [this, node](const Result<Discovered>& result) {
-        for (const Resolver<Discovered>& caller : std::exchange(m_known[node].waiting, {})) {
+        const auto callers = std::exchange(m_known[node].waiting, {});
+        endWaitForKinds();
+        for (const Resolver<Discovered>& caller : callers) {
             caller.resolve(result);
         }
     });
@@ -157,17 +181,20 @@ Async<Discovered> Discoverer::examine(NodeId node)
 /// A poll lists the voters, which depends on the kinds of the other hosts.
 Async<bool> Discoverer::waitForKinds()
 {
-    std::vector<Async<Discovered>> others;
-    for (auto& [node, known] : m_known) {
-        if (!known.waiting.empty() && !m_hosts.definition()->kinds.empty()) {
-            others.push_back(known.waiting.emplace_back().future());
+    const Resolver<bool> out = m_waitingForKinds.emplace_back();
+    const auto turns = qint64(1 + m_known.size() / kDiscoveriesAtOnceMax);
+    QTimer::singleShot(Millis(kKindsWait * turns), &m_jq, [out] { out.resolve(true); });
+    endWaitForKinds();
+    return out.future();
+}
+
+void Discoverer::endWaitForKinds()
+{
+    if (m_hosts.definition()->kinds.empty() || !isBusy()) {
+        for (const Resolver<bool>& poll : std::exchange(m_waitingForKinds, {})) {
+            poll.resolve(true);
         }
     }
-    const Resolver<bool> out;
-    QTimer::singleShot(kKindsWait, &m_jq, [out] { out.resolve(true); });
-    static_cast<void>(m_hosts.thenAll<bool>(
-        std::move(others), [out](const auto&) { return Result<bool>(out.resolve(true)); }));
-    return out.future();
 }
 
 Async<bool> Discoverer::beforePoll(const NodeId& node)
@@ -195,7 +222,7 @@ Async<bool> Discoverer::afterPoll(const NodeId& node, const Trial& trial)
     const bool isFresh = known.examinedAt && known.state.isEmpty();
     // While the service fails, what has vanished may be the cause, and must not be forgotten.
     const bool isOld = isReady && trial.observation->self.service.serving.value_or(true)
-                       && m_hosts.now() - known.foundAt >= kFindingsAgeMax;
+                       && m_hosts.now() - known.foundAt >= kFindingsAgeMax && !m_throttle.isFull();
     const bool isDue =
         isOld || (!isFresh && known.state != state)
         || (!isReady
@@ -204,6 +231,7 @@ Async<bool> Discoverer::afterPoll(const NodeId& node, const Trial& trial)
         if (Known& now = m_known[node]; now.state != state || now.polledKind != kind) {
             now.state = state;
             now.polledKind = kind;
+            m_hosts.forgetVariables(node);
             store(node);
         }
         return m_hosts.variables(node) != before;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/platform/described/host/Hosts.h"
+#include "core/platform/described/host/Throttle.h"
 #include "core/platform/feature/Discovery.h"
 #include "core/system/Jq.h"
 
@@ -16,6 +17,9 @@ public:
     [[nodiscard]] Async<Discovered> discover(NodeId node) override;
     void outdate() override;
     [[nodiscard]] systems::Findings findings(const NodeId& node) const override;
+
+    /// What `findings` has for the setting kind, without a copy of the rest.
+    [[nodiscard]] std::optional<QString> foundKind(const NodeId& node) const;
 
     /// Examines the host if nothing is known about it.
     [[nodiscard]] Async<bool> beforePoll(const NodeId& node);
@@ -45,10 +49,12 @@ private:
         std::vector<Resolver<Discovered>> waiting{};
     };
 
+    [[nodiscard]] Async<Discovered> askHost(const NodeId& node);
     [[nodiscard]] Result<Discovered> take(const NodeId& node, const QJsonObject& answers,
                                           const QJsonObject& output);
     [[nodiscard]] bool wasJustExamined(const Known& known) const;
     [[nodiscard]] Async<bool> waitForKinds();
+    void endWaitForKinds();
     /// A hash of what the findings depend on. `instance` is empty unless the node is ready.
     [[nodiscard]] QString stateOf(const NodeId& node, const QString& instance) const;
     void store(const NodeId& node);
@@ -57,6 +63,8 @@ private:
     const PlatformRequest& m_request;
     systems::Jq m_jq;
     std::map<NodeId, Known> m_known;
+    std::vector<Resolver<bool>> m_waitingForKinds;
+    Throttle m_throttle;
 };
 
 } // namespace quorate::platform::described

@@ -83,6 +83,7 @@ Hosts::Hosts(const PlatformRequest& request, Connections& connections)
         m_shells[node.id] = m_connections.shell(*login(node.id));
     }
     m_variables[QStringLiteral("nodes")] = names.join(u' ');
+    m_hostVariables.clear(); // a login may have asked for them before they were complete
 }
 
 Hosts::~Hosts() = default;
@@ -118,23 +119,44 @@ const ClusterFileNode* Hosts::listed(const NodeId& node) const
     return found == file().nodes.end() ? nullptr : &*found;
 }
 
-std::vector<ClusterFileNode> Hosts::nodesWithKinds() const
+QString Hosts::kindOf(const ClusterFileNode& node) const
 {
-    std::vector<ClusterFileNode> nodes = file().nodes;
-    if (!m_definition->kinds.empty()) {
-        for (ClusterFileNode& node : nodes) {
-            node.settings[kKindSetting] =
-                systems::kindOfHost(findings(node.id), file().settings, node.settings);
+    systems::Findings found;
+    if (const std::optional<QString> kind = m_discoverer->foundKind(node.id)) {
+        found.settings[kKindSetting] = *kind;
+    }
+    return systems::kindOfHost(found, file().settings, node.settings);
+}
+
+const std::vector<ClusterFileNode>& Hosts::nodesWithKinds() const
+{
+    if (m_definition->kinds.empty()) {
+        return file().nodes;
+    }
+    if (m_nodesWithKinds.empty()) {
+        m_nodesWithKinds = file().nodes;
+        for (ClusterFileNode& node : m_nodesWithKinds) {
+            const QString kind = kindOf(node);
+            node.settings[kKindSetting] = kind;
         }
     }
-    return nodes;
+    return m_nodesWithKinds;
+}
+
+void Hosts::forgetVariables(const NodeId& node)
+{
+    m_hostVariables.erase(node);
+    const auto cached = std::ranges::find(m_nodesWithKinds, node, &ClusterFileNode::id);
+    if (cached != m_nodesWithKinds.end()) {
+        cached->settings[kKindSetting] = kindOf(*listed(node));
+    }
 }
 
 Result<NodeId> Hosts::anyOfKind(const QString& kind, const NodeId& preferred)
 {
     std::vector<NodeId> nodes;
     for (const ClusterFileNode& node : file().nodes) {
-        if (systems::kindOfHost(findings(node.id), file().settings, node.settings) == kind) {
+        if (kindOf(node) == kind) {
             nodes.push_back(node.id);
         }
     }
@@ -163,6 +185,17 @@ Result<NodeId> Hosts::otherHost(const QString& name)
 }
 
 Variables Hosts::variables(const NodeId& node, systems::HostSetting::Source least) const
+{
+    if (least != systems::HostSetting::Source{}) {
+        return resolveVariables(node, least);
+    }
+    if (!m_hostVariables.contains(node)) {
+        m_hostVariables[node] = resolveVariables(node, least);
+    }
+    return m_hostVariables.at(node);
+}
+
+Variables Hosts::resolveVariables(const NodeId& node, systems::HostSetting::Source least) const
 {
     const ClusterFileNode* host = listed(node);
     Variables all =

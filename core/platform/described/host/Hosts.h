@@ -70,8 +70,11 @@ public:
     [[nodiscard]] Async<systems::Findings> discovered(const NodeId& node);
     /// Null if it is not a node of this cluster.
     [[nodiscard]] const ClusterFileNode* listed(const NodeId& node) const;
+    [[nodiscard]] QString kindOf(const ClusterFileNode& node) const;
     /// The nodes, each with its kind as a setting.
-    [[nodiscard]] std::vector<ClusterFileNode> nodesWithKinds() const;
+    [[nodiscard]] const std::vector<ClusterFileNode>& nodesWithKinds() const;
+    /// Call when the host's findings have changed.
+    void forgetVariables(const NodeId& node);
     void notePolled(const NodeId& node, bool isReady) { m_isReady[node] = isReady; }
     /// A node of this kind, preferably one whose last poll was ready, and then `preferred`.
     [[nodiscard]] Result<NodeId> anyOfKind(const QString& kind, const NodeId& preferred);
@@ -150,11 +153,16 @@ public:
 
 private:
     [[nodiscard]] Result<ssh::Login> login(const NodeId& node) const;
+    [[nodiscard]] Variables resolveVariables(const NodeId& node,
+                                             systems::HostSetting::Source least) const;
 
     Connections& m_connections;
     PlatformRequest m_request;
     systems::DefinitionPtr m_definition;
     Variables m_variables;
+    // These two are caches, because every poll needs them.
+    mutable std::map<NodeId, Variables> m_hostVariables;
+    mutable std::vector<ClusterFileNode> m_nodesWithKinds;
     std::optional<Error> m_problem;
     std::map<NodeId, std::shared_ptr<ssh::Shell>> m_shells;
     std::map<NodeId, QString> m_addresses;

@@ -13,6 +13,8 @@ namespace quorate::platform::described {
 namespace {
 
 constexpr Millis kPollTimeout = Seconds(10); ///< then the connection is replaced
+/// A response that has waited for a discovery any longer would soon stop counting.
+constexpr Millis kHeldBackMax = Seconds(5);
 
 Trial withHostName(Trial trial, const QString& name)
 {
@@ -144,7 +146,9 @@ Async<Trial> Poller::trial(NodeId node)
         andThen(discoverer.beforePoll(node), [this, node](bool) { return poll(node); });
     return andThen(polled, [this, node, &discoverer](const Trial& first) {
         return andThen(discoverer.afterPoll(node, first), [this, node, first](bool hasChanged) {
-            return hasChanged ? poll(node) : ready<Trial>(first);
+            const bool hasAged =
+                first.observation && m_hosts.now() - first.observation->observedAt > kHeldBackMax;
+            return hasChanged || hasAged ? poll(node) : ready<Trial>(first);
         });
     });
 }

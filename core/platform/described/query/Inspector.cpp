@@ -189,6 +189,14 @@ Result<Inspection> joinedInspections(const std::vector<Result<Inspection>>& part
 
 Async<Inspection> Inspector::inspect(procedure::InspectionRequest request, std::stop_token stop)
 {
+    return m_throttle.run<Inspection>([this, request = std::move(request), stop = std::move(stop)] {
+        return inspectNow(request, stop);
+    });
+}
+
+Async<Inspection> Inspector::inspectNow(const procedure::InspectionRequest& request,
+                                        const std::stop_token& stop)
+{
     if (request.moment != procedure::InspectionRequest::Moment::Before || !request.only.isEmpty()) {
         return runDueChecks(request, stop);
     }

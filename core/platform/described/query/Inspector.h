@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/platform/described/host/Hosts.h"
+#include "core/platform/described/host/Throttle.h"
 #include "core/platform/feature/Inspections.h"
 
 namespace quorate::platform::described {
@@ -22,9 +23,15 @@ public:
 
 private:
     [[nodiscard]] Async<procedure::Inspection>
+    inspectNow(const procedure::InspectionRequest& request, const std::stop_token& stop);
+    [[nodiscard]] Async<procedure::Inspection>
     runDueChecks(const procedure::InspectionRequest& request, const std::stop_token& stop);
 
+    /// The checks of all nodes may run on one host, such as a control plane.
+    static constexpr std::size_t kInspectionsAtOnceMax = 16;
+
     Hosts& m_hosts;
+    Throttle m_throttle{kInspectionsAtOnceMax};
 };
 
 } // namespace quorate::platform::described

@@ -2,6 +2,7 @@
 #include "core/platform/described/record/HostRecords.h"
 
 #include "core/base/ShellQuote.h"
+#include "core/domain/ClusterSize.h"
 #include "core/ssh/Diagnosis.h"
 
 #include <QJsonDocument>
@@ -12,6 +13,21 @@ namespace {
 constexpr qint64 kStoredPlanBytesMax = 16LL * 1024 * 1024;
 
 } // namespace
+
+std::set<NodeId> HostRecords::keepers() const
+{
+    const HostKinds& kinds = m_hosts.definition()->kinds;
+    std::set<NodeId> all;
+    std::set<NodeId> voters;
+    for (const ClusterFileNode& node : m_hosts.file().nodes) {
+        all.insert(node.id);
+        if (const auto kind = kinds.find(m_hosts.kindOf(node));
+            kind == kinds.end() || kind->second.isVoter) {
+            voters.insert(node.id);
+        }
+    }
+    return isLargeCluster(all.size()) && !voters.empty() ? voters : all;
+}
 
 Async<HostRecords::Round> HostRecords::askAll(const QByteArray& command)
 {
@@ -86,7 +102,7 @@ Async<bool> HostRecords::confirm(const Epoch& epoch, bool anyHost)
 Async<bool> HostRecords::publish(const RunRecord& record, const QByteArray& plan, bool awaitsAll)
 {
     struct Tally {
-        std::size_t answered = 0;
+        std::size_t unanswered = 0;
         std::size_t stored = 0;
     };
     const Epoch& epoch = record.epoch;
@@ -99,28 +115,39 @@ Async<bool> HostRecords::publish(const RunRecord& record, const QByteArray& plan
     for (const RunId& old : record.endedAt ? m_known.expired() : std::vector<RunId>()) {
         forget += " && q_forget_run " + shellQuote(old.value);
     }
+    const std::set<NodeId> keeping = keepers();
+    const bool keepsEverywhere = keeping.size() == m_hosts.file().nodes.size();
+    // A take-over hears from a majority of all hosts, but only from half of the keepers.
+    const std::size_t needed = (keeping.size() + (keepsEverywhere ? 1 : 2)) / 2;
+    const auto written = std::make_shared<const RunRecord>(record);
     const auto tally = std::make_shared<Tally>();
     const Resolver<bool> out;
     for (const ClusterFileNode& node : m_hosts.file().nodes) {
-        const Stamp stamp{epoch.number, record.endedAt.has_value(), m_sequence, epoch.run, node.id};
-        const bool hasPlan =
+        const bool keeps = keeping.contains(node.id);
+        const bool knowsRun =
             m_known.stampOn(node.id, epoch.origin).value_or(Stamp{}).run == epoch.run;
+        // Every host needs the first record, whose stamp names it, and the last.
+        if (!keeps && knowsRun && !awaitsAll) {
+            continue;
+        }
+        const Stamp stamp{epoch.number, record.endedAt.has_value(), m_sequence, epoch.run, node.id};
+        const bool needsPlan = keeps && !knowsRun;
         const QByteArray script =
             "q_fence " + epochArguments(epoch) + forget + " && q_write_record "
             + shellQuote(epoch.origin.value) + ' ' + stamp.argument() + ' ' + json + ' '
-            + shellQuote(hasPlan ? QByteArray() : plan.chopped(plan.endsWith('\n') ? 1 : 0));
+            + shellQuote(needsPlan ? plan.chopped(plan.endsWith('\n') ? 1 : 0) : QByteArray());
+        ++tally->unanswered;
         deliver(m_hosts.run(node.id, script, kRequestTimeout, {},
                             {QLatin1String("q_write_record ") + epoch.run.value}),
                 &m_hosts, [=, this](const Result<ssh::Output>& output) {
                     if (output && output->status == 0) {
-                        ++tally->stored;
-                        m_known.wrote(stamp.host, stamp, record);
+                        tally->stored += keeps ? 1 : 0;
+                        m_known.wrote(stamp.host, stamp, *written);
                     } else if (const auto fence = output ? fenceIn(output->text) : std::nullopt) {
                         out.resolve(fail(*fence));
                     }
-                    const std::size_t count = m_hosts.file().nodes.size();
-                    const bool isEnough = tally->stored * 2 >= count;
-                    if (++tally->answered == count || (isEnough && !awaitsAll)) {
+                    const bool isEnough = tally->stored >= needed;
+                    if (--tally->unanswered == 0 || (isEnough && !awaitsAll)) {
                         out.resolve(isEnough);
                     }
                 });
@@ -158,12 +185,30 @@ Async<QByteArray> HostRecords::readPlan(const RunId& origin)
         });
 }
 
+/// The other hosts have only the first record, from which a run would repeat its work.
+Result<void> HostRecords::checkKeepers(const Round& round) const
+{
+    const std::set<NodeId> keeping = keepers();
+    const auto heard = std::size_t(std::ranges::count_if(
+        round.done, [&keeping](const NodeId& node) { return keeping.contains(node); }));
+    if (heard * 2 >= keeping.size()) {
+        return {};
+    }
+    if (round.fence) {
+        return fail(*round.fence);
+    }
+    return fail(ErrorKind::Precondition, QStringLiteral("no-majority"),
+                Text::tr("Only %1 of the %2 hosts that keep the run's progress respond: %3")
+                    .arg(heard, keeping.size(), Text::join(round.failures, "; ")),
+                Text::tr("Repair those hosts, then try again"));
+}
+
 Result<void> HostRecords::checkMajority(const Round& round, const Epoch& epoch,
                                         const std::vector<NodeId>& confirmedOff) const
 {
     const std::size_t count = m_hosts.file().nodes.size();
     if (round.done.size() * 2 > count) {
-        return {};
+        return epoch.run.isEmpty() ? Result<void>() : checkKeepers(round);
     }
     if (round.fence) {
         return fail(*round.fence);

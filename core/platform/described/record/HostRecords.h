@@ -3,6 +3,8 @@
 
 #include "core/platform/described/record/KnownRecords.h"
 
+#include <set>
+
 namespace quorate::platform::described {
 
 /// Writes records and epochs through the hosts' shells (resources/node/record.sh).
@@ -33,6 +35,9 @@ private:
         TextList failures{};
     };
 
+    /// The hosts that get the plan and every record. In a large cluster, these are the voters.
+    [[nodiscard]] std::set<NodeId> keepers() const;
+    [[nodiscard]] Result<void> checkKeepers(const Round& round) const;
     /// Runs the command, and then reads what the host knows.
     [[nodiscard]] Async<Round> askAll(const QByteArray& command);
     [[nodiscard]] Result<void> checkMajority(const Round& round, const Epoch& epoch,

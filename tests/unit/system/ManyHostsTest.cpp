@@ -1,0 +1,282 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/PackedJson.h"
+#include "core/os/Os.h"
+#include "core/platform/described/host/Throttle.h"
+#include "core/platform/feature/Inspections.h"
+#include "core/platform/feature/RunRecords.h"
+#include "core/quorum/Quorum.h"
+#include "core/system/Findings.h"
+#include "core/system/PollResult.h"
+#include "tests/unit/system/LocalHosts.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+#include <random>
+
+#ifndef Q_OS_WIN
+#include <sys/resource.h>
+#endif
+
+namespace quorate::platform::described {
+namespace {
+
+constexpr const char* kWithWorkers = R"yaml(
+format: 2
+id: x
+title: X
+kinds: {plane: {title: Plane}, worker: {title: Worker, voter: false}}
+rules: [{majority: member, kinds: [plane]}]
+poll: {answers: {a: {run: 'true'}}, jq: '{ready: true, version: "1.0"}'}
+preflight:
+  inventory: ~
+  shared:
+    title: Shared
+    host: any plane
+    run: 'echo "$node" >>"$HOST/begun"; until [ -e "$HOST/go" ]; do sleep 0.2; done'
+    before: [any]
+)yaml";
+
+/// The first three are control planes.
+std::vector<ClusterFileNode> planesAndWorkers(int count)
+{
+    std::vector<ClusterFileNode> hosts;
+    for (int number = 0; number < count; ++number) {
+        const QString name = u"h%1"_qs.arg(number);
+        hosts.push_back({NodeId{name}, name, QUrl(u"ssh://%1"_qs.arg(name))});
+        hosts.back().settings[kKindSetting] = number < 3 ? u"plane"_qs : u"worker"_qs;
+    }
+    return hosts;
+}
+
+class ManyHosts : public LocalHosts {
+protected:
+    static constexpr int kHosts = 20;
+
+    void SetUp() override
+    {
+        LocalHosts::SetUp();
+        opening.file.nodes = planesAndWorkers(kHosts);
+        for (const ClusterFileNode& node : opening.file.nodes) {
+            write(qPrintable(node.name + u"/logins"_qs), "");
+        }
+    }
+    static RunRecords& recordsOf(const std::unique_ptr<Platform>& platform)
+    {
+        return *platform->offered<RunRecords>().value();
+    }
+    [[nodiscard]] int hostsWhoseFileHas(const QString& file, const QByteArray& text) const
+    {
+        return int(std::ranges::count_if(opening.file.nodes, [&](const ClusterFileNode& node) {
+            return read(qPrintable(u"%1/quorate/runs/r1/%2"_qs.arg(node.name, file)))
+                .contains(text);
+        }));
+    }
+    /// A shell answers in order, so the writes before this have ended too.
+    static void settle(Platform& platform) { ASSERT_TRUE(test::waitFor(platform.readLease({}))); }
+
+    const RunId origin{u"r1"_qs};
+    const Epoch anna{origin, 1, origin, u"anna"_qs};
+    const Epoch ben{origin, 2, RunId{u"r2"_qs}, u"ben"_qs};
+};
+
+TEST_F(ManyHosts, OnlyTheVotersGetThePlanAndTheRecordsBetweenTheFirstAndTheLast)
+{
+    const auto platform = open(kWithWorkers);
+    for (const char* phase : {"first", "second"}) {
+        const RunRecord record{.epoch = anna, .phase = test::text(phase)};
+        EXPECT_EQ(test::waitFor(recordsOf(platform).publish(record, "the plan", false)), true);
+        settle(*platform);
+    }
+    EXPECT_EQ(hostsWhoseFileHas(u"plan.yaml"_qs, "the plan"), 3);
+    EXPECT_EQ(hostsWhoseFileHas(u"record"_qs, "second"), 3);
+    EXPECT_EQ(hostsWhoseFileHas(u"record"_qs, "first"), kHosts - 3);
+
+    const auto colleague = open(kWithWorkers);
+    const auto taken = test::waitFor(recordsOf(colleague).raiseEpoch(ben, {}));
+    ASSERT_TRUE(taken);
+    EXPECT_EQ(taken->record.phase, u"second"_qs);
+    EXPECT_EQ(std::ssize(taken->names), kHosts);
+    EXPECT_EQ(test::waitFor(recordsOf(colleague).readPlan(origin)), "the plan\n");
+    EXPECT_FALSE(test::waitFor(recordsOf(platform).publish({.epoch = anna}, {}, false)));
+
+    const RunRecord last{.epoch = ben, .endedAt = clock->now()};
+    EXPECT_EQ(test::waitFor(recordsOf(colleague).publish(last, "the plan", true)), true);
+    EXPECT_EQ(hostsWhoseFileHas(u"record"_qs, "2 ended"), kHosts);
+}
+
+TEST_F(ManyHosts, AMajorityOfWorkersIsNotEnoughForATakeOver)
+{
+    EXPECT_EQ(test::waitFor(recordsOf(open(kWithWorkers)).publish({.epoch = anna}, "p", true)),
+              true);
+    write("h0/refusal", "No route to host");
+    write("h1/refusal", "No route to host");
+    EXPECT_EQ(test::waitFor(recordsOf(open(kWithWorkers)).publish({.epoch = anna}, "p", true)),
+              false);
+    const auto refused = test::waitFor(recordsOf(open(kWithWorkers)).raiseEpoch(ben, {}));
+    ASSERT_FALSE(refused);
+    EXPECT_EQ(refused.error().code, u"no-majority"_qs);
+    EXPECT_EQ(read("h5/quorate/epochs/r1"), "");
+    QFile::remove(path("h1/refusal"));
+    EXPECT_TRUE(test::waitFor(recordsOf(open(kWithWorkers)).raiseEpoch(ben, {})));
+}
+
+TEST_F(ManyHosts, TheChecksOfAllNodesDoNotStartAtOnceOnOneHost)
+{
+    constexpr int kAtOnce = 16;
+    const auto platform = open(kWithWorkers);
+    std::vector<Async<procedure::Inspection>> asked;
+    asked.reserve(kHosts);
+    for (int number = kHosts - 1; number >= 0; --number) {
+        asked.push_back(platform->offered<Inspections>().value()->inspect(
+            {.node = opening.file.nodes.at(std::size_t(number)).id, .only = u"shared"_qs}, {}));
+    }
+    test::waitUntil([this] { return read("h0/begun").count('\n') >= kAtOnce; });
+    settle(*platform);
+    EXPECT_EQ(read("h0/begun").count('\n') + read("h1/begun").count('\n'), kAtOnce);
+    for (const char* file : {"h0/go", "h1/go", "h2/go"}) {
+        write(file, "");
+    }
+    for (const Async<procedure::Inspection>& one : asked) {
+        EXPECT_EQ(test::waitFor(one).value().checks.at(0).outcome, procedure::CheckOutcome::Passed);
+    }
+}
+
+TEST_F(ManyHosts, TheVariablesThatALoginHasAskedForStillGetTheNodes)
+{
+    systems::Definition held = *definitionOf(kWithWorkers);
+    held.hold.emplace();
+    opening.definition = std::make_shared<const systems::Definition>(held);
+    QObject root;
+    const auto platform =
+        makeDescribedPlatform(opening, *new Connections({.clock = clock, .root = &root}));
+    EXPECT_EQ(platform->capabilities().hosts[NodeId{u"h0"_qs}].variables[u"nodes"_qs].count(u' '),
+              kHosts - 1);
+}
+
+TEST(Throttle, AFailureFreesItsPlaceAndTheEndCancelsTheRest)
+{
+    auto throttle = std::make_unique<Throttle>(2);
+    std::vector<Resolver<int>> started;
+    std::vector<Async<int>> results(5);
+    std::ranges::generate(results, [&] {
+        return throttle->run<int>([&started] { return started.emplace_back().future(); });
+    });
+    EXPECT_EQ(started.size(), 2U);
+    Resolver<int>(started[1]).resolve(fail(ErrorKind::Timeout, u"late"_qs, u"Late"_qs));
+    EXPECT_EQ(test::waitFor(results[1]).error().code, u"late"_qs);
+    EXPECT_EQ(started.size(), 3U);
+    throttle.reset();
+    EXPECT_EQ(test::waitFor(results[4]).error().kind, ErrorKind::Cancelled);
+    EXPECT_EQ(started.size(), 3U);
+}
+
+/// Most hosts respond and are ready. The first control plane always responds.
+ClusterSnapshot randomlyPolled(const systems::Definition& definition, int count, unsigned seed)
+{
+    std::mt19937 random(seed);
+    const std::vector<ClusterFileNode> hosts = planesAndWorkers(count);
+    ClusterSnapshot snapshot{.identity = {.system = SystemKind{u"x"_qs},
+                                          .platform = u"described"_qs,
+                                          .rules = definition.rules,
+                                          .definitionSha256 = definition.sha256}};
+    for (const ClusterFileNode& host : hosts) {
+        const bool isReady = random() % (seed % 2 == 0 ? 4 : 40) != 0;
+        const QJsonObject output{{u"ready"_qs, isReady},
+                                 {u"member"_qs, host.name},
+                                 {u"roles"_qs, isReady ? QJsonArray{u"member"_qs} : QJsonArray()}};
+        snapshot.nodes.push_back({.id = host.id, .name = host.name, .address = host.name});
+        if (snapshot.nodes.size() == 1 || random() % (seed % 3 == 0 ? 4 : 40) != 0) {
+            snapshot.nodes.back().last =
+                systems::observationFrom(output, {}, host.id, hosts, definition).value();
+            snapshot.nodes.back().last->observedAt = TimePoint(Millis(random() % 1000));
+        }
+    }
+    return snapshot;
+}
+
+TEST(LargeSnapshot, ItGrowsWithTheNodesAndGivesTheVerdictsOfFullViews)
+{
+    constexpr int kNodes = 40;
+    const systems::DefinitionPtr definition = definitionOf(kWithWorkers);
+    const TimePoint now(Seconds(1));
+    for (unsigned seed = 0; seed < 60; ++seed) {
+        const ClusterSnapshot brief = randomlyPolled(*definition, kNodes, seed);
+        ClusterSnapshot full = brief;
+        std::size_t entries = 0;
+        for (NodeRecord& node : full.nodes) {
+            if (node.last) {
+                entries += node.last->cluster.members.size() + node.last->cluster.kinds.size();
+                node.last->cluster = brief.nodes.front().last->cluster;
+            }
+        }
+        EXPECT_LE(entries, 10U * kNodes);
+        EXPECT_TRUE(quorum::assess(brief, now) == quorum::assess(full, now)) << seed;
+        for (const NodeRecord& node : brief.nodes) {
+            EXPECT_EQ(quorum::decideLeave(brief, now, {.leaving = node.id}).verdict,
+                      quorum::decideLeave(full, now, {.leaving = node.id}).verdict)
+                << seed;
+        }
+    }
+}
+
+TEST(LargeRecord, ThatOfAThousandNodesFitsAndReadsBack)
+{
+    std::mt19937 random(1); // NOLINT(cert-msc32-c,cert-msc51-cpp): the same times in every run
+    RunRecord record{.epoch = {RunId{u"r1"_qs}, 1, RunId{u"r1"_qs}}};
+    QJsonArray checkpoints;
+    TimePoint at(std::chrono::years(57));
+    for (int step = 0; step < 12 * ClusterFile::kNodesMax; ++step) {
+        const TimePoint began = std::exchange(at, at + Millis(random() % 60'000));
+        record.steps.push_back({Text::fromData(u"Check that the node can go offline"_qs),
+                                NodeId{u"worker-%1.example.org"_qs.arg(step / 12)}, u"done"_qs,
+                                began, at});
+        checkpoints.append(
+            QJsonObject{{u"startedAt"_qs, toIso(began)}, {u"endedAt"_qs, toIso(at)}});
+    }
+    record.checkpoint = {{u"steps"_qs, checkpoints}};
+    const QByteArray json = QJsonDocument(toJson(record)).toJson(QJsonDocument::Compact);
+    EXPECT_LT(json.size(), kRecordBytesMax / 2);
+    EXPECT_TRUE(runRecordFrom(json) == record);
+    EXPECT_GT(toJson(record)[u"format"].toInt(), RunRecord::kFormat);
+    EXPECT_EQ(toJson(RunRecord{})[u"format"].toInt(), RunRecord::kFormat);
+}
+
+TEST(LargeRecord, OneThatIsDamagedOrExpandsBeyondTheLimitIsRefused)
+{
+    const QJsonObject bomb = packedJson({{u"a"_qs, QString(kUnpackedBytesMax, u'x')}}, 0);
+    const QJsonObject cut{{u"packed"_qs, bomb[u"packed"].toString().left(100)}};
+    for (QJsonObject object : {bomb, cut, QJsonObject{{u"packed"_qs, 1}}, QJsonObject()}) {
+        object[u"format"] = 2;
+        EXPECT_FALSE(runRecordFrom(QJsonDocument(object).toJson()));
+    }
+    EXPECT_EQ(unpackedJson(bomb).error().code, u"bad-packed-json"_qs);
+}
+
+TEST(LargeDiscovery, ASettingCanListEveryNode)
+{
+    const QString members = u"2001:db8:1234:5678:9abc:def0:1234:5678 "_qs.repeated(1000).trimmed();
+    const auto found = systems::findingsFrom(
+        *definitionOf(QByteArray(kWithWorkers) + "settings: [{id: members, default: ''}]\n"),
+        {{u"found"_qs, true}, {u"settings"_qs, QJsonObject{{u"members"_qs, members}}}});
+    EXPECT_EQ(found.value().settings.at(u"members"_qs), members);
+}
+
+#ifndef Q_OS_WIN
+TEST(OpenFiles, TheLimitOfALoginIsRaised)
+{
+    constexpr rlim_t kOfLogin = 1024;
+    constexpr rlim_t kNeeded = 8 * rlim_t{ClusterFile::kNodesMax};
+    rlimit usual{};
+    ASSERT_EQ(getrlimit(RLIMIT_NOFILE, &usual), 0);
+    rlimit limit{.rlim_cur = std::min(kOfLogin, usual.rlim_max), .rlim_max = usual.rlim_max};
+    ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &limit), 0);
+    os::prepareProcess();
+    getrlimit(RLIMIT_NOFILE, &limit);
+    setrlimit(RLIMIT_NOFILE, &usual);
+    EXPECT_GE(limit.rlim_cur, std::min(kNeeded, usual.rlim_max));
+}
+#endif
+
+} // namespace
+} // namespace quorate::platform::described
