@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/Pace.h"
 
+#include "core/domain/ClusterSize.h"
 #include "core/domain/ClusterTraits.h"
 #include "core/platform/PollRest.h"
 #include "core/procedure/StepEffects.h"
@@ -82,6 +83,29 @@ TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
     return std::max(usual, answeredAt + kPeerPause);
 }
 
+Bystanders::Bystanders(const procedure::Plan& made, const run::RunState& state)
+{
+    const procedure::Plan& plan = run::planOf(made, state);
+    if (!isLargeCluster(plan.sourceVersions.size()) || !traitsOf(plan.cluster).hasCostlyPolls) {
+        return;
+    }
+    m_interval = routinePollInterval(plan.sourceVersions.size());
+    for (std::size_t at = 0; at < state.steps.size(); ++at) {
+        const procedure::PlanStep& step = plan.steps[at];
+        const bool isUnderWay = state.steps[at].startedAt && !state.steps[at].endedAt;
+        if (isUnderWay && step.node && step.kind == procedure::StepKind::WaitBack) {
+            m_awaited.insert(*step.node);
+        }
+    }
+}
+
+TimePoint Bystanders::restsUntil(const NodeRecord& node) const
+{
+    const bool rests = m_interval > Millis(0) && node.isReachable() && !node.last->self.voter
+                       && node.last->self.state == NodeState::Ready && !m_awaited.contains(node.id);
+    return rests ? node.attemptedAt.value_or(TimePoint()) + m_interval : TimePoint();
+}
+
 bool needsFreshPoll(const procedure::Plan& made, const run::RunState& state, const NodeId& node)
 {
     if (state.phase != run::RunPhase::Running || state.live.overlay) {
@@ -111,8 +135,8 @@ Millis pauseBeforeFollowing(const procedure::Plan& plan, const run::RunState& st
     if (!traitsOf(plan.cluster).runsJobs || !isConnected) {
         return usual;
     }
-    return std::min(usual,
-                    std::max(kFollowPauseMin, Millis(now - state.stageSince) / kFollowsPerAge));
+    const Millis least = std::max(kFollowPauseMin, collectingTime(plan.sourceVersions.size()));
+    return std::min(usual, std::max(least, Millis(now - state.stageSince) / kFollowsPerAge));
 }
 
 } // namespace quorate::service

@@ -3,6 +3,8 @@
 
 #include "core/run/Machine.h"
 
+#include <set>
+
 namespace quorate::service {
 
 /// When a run next polls a node that last responded or failed at `answeredAt`. A step that needs
@@ -17,5 +19,18 @@ namespace quorate::service {
 /// The pause before a run asks about its operation again; at most `usual`.
 [[nodiscard]] Millis pauseBeforeFollowing(const procedure::Plan& plan, const run::RunState& state,
                                           Millis usual, TimePoint now);
+
+/// The hosts of a large cluster that do not vote, and that no step waits for. They get only routine
+/// polls between those that a step asks for.
+class Bystanders {
+public:
+    Bystanders(const procedure::Plan& made, const run::RunState& state);
+    /// A time in the past for any other node.
+    [[nodiscard]] TimePoint restsUntil(const NodeRecord& node) const;
+
+private:
+    Millis m_interval{0};
+    std::set<NodeId> m_awaited;
+};
 
 } // namespace quorate::service

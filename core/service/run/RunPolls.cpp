@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/RunPolls.h"
 
+#include "core/domain/ClusterSize.h"
 #include "core/run/Queries.h"
 #include "core/service/run/Pace.h"
 
@@ -16,6 +17,7 @@ RunPolls::RunPolls(Options options, const std::vector<NodeRecord>& nodes)
 
 void RunPolls::forget()
 {
+    m_hasNews = false;
     for (NodePoll& poll : m_polls) {
         const NodeRecord& known = poll.record;
         poll = {.record = {.id = known.id, .name = known.name, .address = known.address}};
@@ -46,6 +48,7 @@ void RunPolls::pollNow()
                 || !needsFreshPoll(m_run.plan, m_run.state, poll.record.id))) {
             continue;
         }
+        m_polls[index].isAwaited = true;
         if (m_polls[index].asking) {
             m_polls[index].askAgain = true; // the request in flight is too old for this effect
         } else {
@@ -56,12 +59,15 @@ void RunPolls::pollNow()
 
 void RunPolls::schedule()
 {
+    const Bystanders bystanders(m_run.plan, m_run.state);
     for (std::size_t index = 0; index < m_polls.size(); ++index) {
         NodePoll& poll = m_polls[index];
         if (!poll.answeredAt) {
             continue;
         }
-        const TimePoint due = nextPollAt(m_run.plan, m_run.state, poll.record, *poll.answeredAt);
+        const TimePoint due =
+            std::max(nextPollAt(m_run.plan, m_run.state, poll.record, *poll.answeredAt),
+                     bystanders.restsUntil(poll.record));
         if (std::exchange(poll.dueAt, due) == due) {
             continue;
         }
@@ -108,9 +114,33 @@ void RunPolls::answered(std::size_t index, TimePoint askedAt, Result<Observation
         ask(index);
     } else {
         poll.answeredAt = m_run.clock.now();
-        schedule();
     }
+    const bool endsWait = !poll.asking && std::exchange(poll.isAwaited, false)
+                          && std::ranges::none_of(m_polls, &NodePoll::isAwaited);
+    if (endsWait || !isLargeCluster(m_polls.size())) {
+        report();
+    } else {
+        reportSoon();
+    }
+}
+
+void RunPolls::report()
+{
+    m_hasNews = false;
+    schedule();
     m_run.onObserved(snapshot());
+}
+
+void RunPolls::reportSoon()
+{
+    if (std::exchange(m_hasNews, true)) {
+        return;
+    }
+    m_run.scheduler(collectingTime(m_polls.size()), [this] {
+        if (m_hasNews && !run::isEnded(m_run.state.phase)) {
+            report();
+        }
+    });
 }
 
 } // namespace quorate::service

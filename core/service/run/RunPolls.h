@@ -34,7 +34,8 @@ private:
         NodeRecord record;
         bool asking = false;
         bool askAgain = false;
-        int round = 0; ///< polls scheduled in an older round are ignored
+        bool isAwaited = false; ///< by `pollNow`
+        int round = 0;          ///< polls scheduled in an older round are ignored
         std::optional<TimePoint> askedAt{};
         std::optional<TimePoint> answeredAt{}; ///< set between two polls
         std::optional<TimePoint> dueAt{};
@@ -43,9 +44,12 @@ private:
     void ask(std::size_t index);
     void answered(std::size_t index, TimePoint askedAt, Result<Observation> answer);
     [[nodiscard]] SnapshotPtr snapshot() const;
+    void report();
+    void reportSoon();
 
     Options m_run;
     std::vector<NodePoll> m_polls;
+    bool m_hasNews = false; ///< responses have been collected, and will be reported soon
 };
 
 } // namespace quorate::service

@@ -2,6 +2,7 @@
 #include "core/service/run/Runner.h"
 
 #include "core/base/Log.h"
+#include "core/domain/ClusterSize.h"
 #include "core/platform/LeaseRefusal.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/run/Queries.h"
@@ -15,6 +16,7 @@
 #include "core/service/team/RunPublisher.h"
 
 #include <QPointer>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -31,6 +33,16 @@ Error notOffered(run::RunCommand command)
         ErrorKind::Precondition, QStringLiteral("not-offered"),
         Text::tr("The command \"%1\" is not available now").arg(run::toString(command)),
         Text::tr("Check the run's status to see the available commands"));
+}
+
+/// Whether the event has left the run in the same step and phase, and no person waits to see it.
+bool isRoutine(const run::EventBody& event, const run::RunState& before, const run::RunState& after)
+{
+    return !std::holds_alternative<run::event::Commanded>(event) && after.current >= 0
+           && before.current == after.current && before.phase == after.phase && !before.live.overlay
+           && !after.live.overlay
+           && before.steps[std::size_t(after.current)].state
+                  == after.steps[std::size_t(after.current)].state;
 }
 
 } // namespace
@@ -272,6 +284,8 @@ bool Runner::feed(run::EventBody body)
         return false;
     }
     logTransition(m_plan, m_state, transition);
+    const bool canWait = isLargeCluster(m_plan.sourceVersions.size())
+                         && isRoutine(happened.body, m_state, transition.state);
     m_state = std::move(transition.state);
     const bool accepted = transition.accepted;
     if (noticeGap()) { // a gap during the journal write: drop these effects
@@ -285,7 +299,7 @@ bool Runner::feed(run::EventBody body)
     scheduleWake();
     m_polls->schedule();
     if (!takeWish()) {
-        report();
+        canWait ? reportSoon() : report();
     }
     return accepted;
 }
@@ -321,9 +335,22 @@ bool Runner::record(const run::Transition& transition)
     return true;
 }
 
+/// Each report makes a view of all steps, and a large cluster has thousands.
+void Runner::reportSoon()
+{
+    if (!std::exchange(m_isReportDue, true)) {
+        QTimer::singleShot(collectingTime(m_plan.sourceVersions.size()), this, [this] {
+            if (m_isReportDue) {
+                report();
+            }
+        });
+    }
+}
+
 /// Must come last in every entry point: a slot may delete the runner.
 void Runner::report()
 {
+    m_isReportDue = false;
     const QPointer<Runner> alive(this);
     Q_EMIT changed();
     if (alive && run::isEnded(m_state.phase) && !m_releasing && !m_publisher->isWriting()

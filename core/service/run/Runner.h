@@ -130,6 +130,7 @@ private:
         });
     }
     void report();
+    void reportSoon();
 
     platform::Platform& m_platform;
     run::Journal& m_journal;
@@ -157,6 +158,7 @@ private:
     bool m_releasing = false;
     bool m_leaseLeft = false;
     bool m_endReported = false;
+    bool m_isReportDue = false;
     std::stop_source m_stop;
     std::unique_ptr<RunPolls> m_polls;
     std::unique_ptr<ClientWatch> m_clients;

@@ -2,6 +2,7 @@
 quorate_test(NAME runner_unit IN engine_tests LABEL unit PLACES 2
   SOURCES
     ../run/RunPlans.cpp
+    ManyNodesTest.cpp
     PaceTest.cpp
     ProbeTest.cpp
     RunnerTest.cpp
