@@ -4,6 +4,7 @@
 #include "core/domain/PlatformFacts.h"
 #include "core/procedure/load/Loader.h"
 #include "core/service/run/ReportGlue.h"
+#include "tests/fixtures/ManyWorkers.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/connect/HostsPage.h"
 #include "ui/shell/AlertsDialog.h"
@@ -234,6 +235,9 @@ std::vector<Scene> runScenes()
         runScene("run-paused", fixtures::runPausedWrongVersion, gatewayProd),
         runScene("run-guided", fixtures::runAtGuidedStep, gatewayProd),
         runScene("run-phases", runInNamedPhases, fixtures::gatewayProdUpgrading),
+        runScene(
+            "run-many-nodes", [] { return fixtures::runInBatches(300, 121, 30); },
+            [] { return fixtures::manyWorkers(300); }),
         runScene("run-report", fixtures::runSucceeded, gatewayProd),
     };
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/domain/Figures.h"
 
+#include "core/domain/ClusterSize.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -58,7 +60,7 @@ std::vector<FigureLine> figureLines(const ClusterSnapshot& snapshot)
         for (const auto& [value, nodes] : values) {
             parts.append(nodes.size() > 1 && nodes.size() == std::ssize(snapshot.nodes)
                              ? Text::tr("%1 on each node").arg(value)
-                             : Text::tr("%1 on %2").arg(value, nodes.join(QStringLiteral(", "))));
+                             : Text::tr("%1 on %2").arg(value, nodeSequence(nodes)));
         }
         lines.push_back({Text::fromData(title), Text::join(parts, " · ")});
     }

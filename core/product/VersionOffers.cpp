@@ -2,6 +2,7 @@
 #include "core/product/VersionOffers.h"
 
 #include "core/base/VisibleText.h"
+#include "core/domain/ClusterSize.h"
 
 #include <algorithm>
 
@@ -159,12 +160,12 @@ Text PassedVersion::why() const
         return Text::tr("it is a pre-release");
     }
     if (reason == u"pin") {
-        return Text::tr("a pin on %1 keeps it out").arg(Text::list(nodes));
+        return Text::tr("a pin on %1 keeps it out").arg(nodeList(nodes));
     }
     if (reason == u"vendor") {
-        return Text::tr("it would change the package's vendor on %1").arg(Text::list(nodes));
+        return Text::tr("it would change the package's vendor on %1").arg(nodeList(nodes));
     }
-    return Text::tr("its repository has a lower priority on %1").arg(Text::list(nodes));
+    return Text::tr("its repository has a lower priority on %1").arg(nodeList(nodes));
 }
 
 const PassedVersion* VersionOffer::passed(const QString& version) const
@@ -258,7 +259,7 @@ Result<QString> chooseVersion(const VersionOffer& offer, const QString& wanted)
         if (counts && !bestMatch({version}, prefix).isEmpty()) {
             return fail(notInRepository(offer, prefix, nodes,
                                         Text::tr("The repositories of %1 do not offer %2 %3")
-                                            .arg(Text::list(nodes), offer.package, version)));
+                                            .arg(nodeList(nodes), offer.package, version)));
         }
     }
     if (wanted == kLatest || !bestMatch({newest}, prefix).isEmpty()) {

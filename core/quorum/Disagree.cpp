@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/domain/ClusterSize.h"
 #include "core/quorum/Evidence.h"
 
 #include "core/quorum/Rules.h"
@@ -204,7 +205,7 @@ void versions(const Evidence& evidence, bool planned, List& list)
     TextList parts;
     for (const auto& [version, nodes] : groups) {
         parts.append(
-            Text::tr("%1 on %2").arg(version.toString(), Text::list(evidence.namesOf(nodes))));
+            Text::tr("%1 on %2").arg(version.toString(), nodeList(evidence.namesOf(nodes))));
     }
     list.push_back({DisagreementKind::MixedVersions, planned ? Severity::Info : Severity::Warning,
                     Text::tr("Mixed versions: %1").arg(Text::join(parts, "; "))});

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/Availability.h"
 
+#include "core/domain/ClusterSize.h"
+
 #include <algorithm>
 
 namespace quorate::run {
@@ -26,7 +28,7 @@ Text subjectOf(const ProbeRecord& probe)
     sources.sort();
     return sources.first().isEmpty()
                ? Text::tr("%1 from the computer running Quorate").arg(probe.title)
-               : Text::tr("%1 from a test client on %2").arg(probe.title, Text::list(sources));
+               : Text::tr("%1 from a test client on %2").arg(probe.title, nodeList(sources));
 }
 
 /// %1 is the subject. A plain "served" covers the whole run, so it needs data for all of it.

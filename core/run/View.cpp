@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/domain/ClusterSize.h"
 #include "core/domain/HostNotes.h"
 #include "core/procedure/Batches.h"
 #include "core/procedure/NodeTargets.h"
@@ -306,7 +307,7 @@ Text leftBehind(const Plan& plan, const RunState& state)
         TextList versions;
         for (const auto& [version, nodes] : byVersion) {
             //: A version, and the nodes that run it.
-            versions.append(Text::tr("%1 on %2").arg(version, Text::list(nodes)));
+            versions.append(Text::tr("%1 on %2").arg(version, nodeList(nodes)));
         }
         parts.append(Text::tr("The cluster was left on mixed versions (%1)")
                          .arg(Text::join(versions, "; ")));

@@ -95,6 +95,7 @@ quorate_library(NAME service
     cluster/InputLogs.cpp
     cluster/KeptPassword.cpp
     cluster/KnownClusters.cpp
+    cluster/MergedChecks.cpp
     cluster/SecretSettings.cpp
     cluster/SshAliases.cpp
     cluster/StatusWords.cpp

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/domain/ClusterSize.h"
 #include "core/procedure/NodeTargets.h"
 #include "ui/common/Format.h"
 #include "ui/upgrade/PhaseGroups.h"
+#include "ui/upgrade/ProgressTable.h"
 
 #include <QCoreApplication>
 
@@ -11,6 +13,7 @@ namespace quorate::ui {
 namespace {
 
 constexpr Millis kShortest{1000}; ///< a segment that took no time is still drawn
+constexpr std::size_t kLanesOfLargeCluster = 8;
 
 struct LanesBuilder {
     LaneChartData data;
@@ -20,8 +23,7 @@ struct LanesBuilder {
     /// Joins the steps of a phase into one segment, which stands for its most important step.
     void add(std::size_t step, const std::optional<NodeId>& node, LaneSegment segment)
     {
-        const auto group = std::ranges::find_if(
-            groups, [step](const PhaseGroup& each) { return each.contains(step); });
+        const auto group = std::ranges::upper_bound(groups, step, {}, &PhaseGroup::end);
         Lane& lane = laneOf(group->node || group->isNamed ? node : std::nullopt);
         std::vector<LaneSegment>& segments = lane.segments;
         segment.label = group->title;
@@ -47,12 +49,19 @@ struct LanesBuilder {
         const auto found = std::ranges::find(data.lanes, id, &Lane::id);
         return found != data.lanes.end() ? *found : data.lanes.back();
     }
-    void addLanes(const std::vector<NodeId>& order, const std::optional<NodeId>& leader)
+    /// In a large cluster, all nodes but the first of `notable` share the last lane.
+    void addLanes(const std::vector<NodeId>& order, std::vector<NodeId> notable,
+                  const std::optional<NodeId>& leader)
     {
-        for (const NodeId& node : order) {
+        const bool isLarge = isLargeCluster(order.size());
+        notable.resize(std::min(notable.size(), kLanesOfLargeCluster));
+        for (const NodeId& node : isLarge ? notable : order) {
             data.lanes.push_back({node.value, node.value, leader == node, {}});
         }
-        data.lanes.push_back({QStringLiteral("cluster"), QObject::tr("Cluster"), false, {}});
+        data.lanes.push_back({QStringLiteral("cluster"),
+                              isLarge ? QObject::tr("Other nodes") : QObject::tr("Cluster"),
+                              false,
+                              {}});
     }
 };
 
@@ -77,7 +86,7 @@ LaneChartData lanesOf(const run::RunView& view, const std::vector<PhaseGroup>& g
                       const std::optional<NodeId>& leader, TimePoint now)
 {
     LanesBuilder builder;
-    builder.addLanes(view.order, leader);
+    builder.addLanes(view.order, nodeProgress(view).named(), leader);
     builder.groups = groups;
     LaneChartData& data = builder.data;
     data.start =
@@ -134,7 +143,8 @@ LaneChartData lanesOf(const procedure::Plan& plan, const std::optional<NodeId>& 
                       TimePoint start)
 {
     LanesBuilder builder;
-    builder.addLanes(procedure::orderOfTurns(plan), leader);
+    const std::vector<NodeId> order = procedure::orderOfTurns(plan);
+    builder.addLanes(order, order, leader);
     LaneChartData& data = builder.data;
     start = std::max(start, plan.window.earliestStart.value_or(start));
     data.start = start;

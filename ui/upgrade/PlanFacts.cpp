@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/PlanFacts.h"
 
+#include "core/domain/ClusterSize.h"
+#include "core/service/cluster/MergedChecks.h"
 #include "ui/upgrade/UpgradeController.h"
 
 #include "core/base/ShellQuote.h"
@@ -124,6 +126,13 @@ QString commandsOf(const procedure::Plan& plan, const StepId& step)
         if (each.id == step) {
             uses = {{*command, {position}}};
             break;
+        }
+        // The commands of many nodes differ only in their variables, so the first stands for all.
+        const auto isSameAction = [command](const Use& use) {
+            return use.first.action == command->action;
+        };
+        if (isLargeCluster(plan.order.size()) && std::ranges::any_of(uses, isSameAction)) {
+            continue;
         }
         const auto known = std::ranges::find(uses, *command, &Use::first);
         (known != uses.end() ? *known : uses.emplace_back(*command, QStringList()))
@@ -299,12 +308,13 @@ std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& resul
 {
     using procedure::CheckOutcome;
     std::vector<CheckRow> rows;
-    for (const auto& result : results) {
+    QSet<QString> ids;
+    for (const auto& [result, nodes] : service::withPassesMerged(results)) {
         CheckRow row;
         row.id =
             QStringLiteral("%1/%2").arg(result.id, result.node ? result.node->value : QString());
         row.title = result.title.translated();
-        row.node = result.node ? result.node->value : QString();
+        row.node = nodeList(nodes).translated();
         row.found = result.text.translated();
         const bool isUnknown = result.outcome == CheckOutcome::Unknown;
         if (result.outcome == CheckOutcome::Passed) {
@@ -328,9 +338,10 @@ std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& resul
                          isUnknown ? QObject::tr("Not verified") : QObject::tr("Warning")};
             row.cure = result.cure.translated();
         }
-        while (std::ranges::count(rows, row.id, &CheckRow::id) > 0) {
+        while (ids.contains(row.id)) {
             row.id += u'+'; // a check may have several findings
         }
+        ids.insert(row.id);
         rows.push_back(std::move(row));
     }
     // Sort problems first, so they are visible without scrolling.

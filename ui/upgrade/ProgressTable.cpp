@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/ProgressTable.h"
 
+#include "core/domain/ClusterSize.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 
 #include <QPainter>
 #include <QStyledItemDelegate>
+
+#include <set>
 
 namespace quorate::ui {
 namespace {
@@ -49,6 +52,37 @@ private:
     const Theme& m_theme;
 };
 
+bool isUnderWay(const run::StepView* step)
+{
+    return step->state == run::StepState::Running || step->state == run::StepState::Waiting;
+}
+
+bool isOver(const run::StepView* step)
+{
+    return step->state == run::StepState::Done || step->state == run::StepState::Skipped;
+}
+
+/// The nodes of a batch can be between two steps of their turn, with neither under way.
+bool isMidway(const LineSteps& steps)
+{
+    const auto isBreak = [](const run::StepView* step, const run::StepView* next) {
+        return next == step + 1 && isOver(step) && !isOver(next);
+    };
+    return std::ranges::adjacent_find(steps, isBreak) != steps.end();
+}
+
+std::map<NodeId, LineSteps> stepsByNode(const run::RunView& view)
+{
+    std::map<NodeId, LineSteps> byNode;
+    for (const run::StepView& step : view.steps) {
+        // A final step for the whole cluster must not make the node that runs it look unfinished.
+        if (step.node && (step.phase != run::StepPhase::Finish || step.startedAt)) {
+            byNode[*step.node].push_back(&step);
+        }
+    }
+    return byNode;
+}
+
 /// A step without a stage of its own stays in the one before it.
 Line::Stage stageOfStep(const run::StepView& step, Line::Stage before)
 {
@@ -72,15 +106,15 @@ Line::Bar barOfSteps(const LineSteps& steps, const run::RunView& view)
     double done = 0;
     for (const run::StepView* step : steps) {
         states.push_back(step->state);
-        if (step->state == Running || step->state == Waiting) {
+        if (isUnderWay(step)) {
             done += step->kind == procedure::StepKind::Act && step->attempts == 0 ? 0 : kUnderWay;
         } else if (step->state != Planned && step->state != Next) {
             ++done;
         }
     }
     StateMark mark = markOfSteps(states, view);
-    const bool isAtWork =
-        std::ranges::count(steps, run::currentStep(view)) + std::ranges::count(states, Running) > 0;
+    const bool isAtWork = std::ranges::count(steps, run::currentStep(view)) > 0
+                          || std::ranges::any_of(steps, isUnderWay);
     if (done < double(steps.size()) && !isAtWork && std::ranges::count(states, Failed) == 0) {
         mark = {Glyph::Ring, Tone::Muted,
                 run::isEnded(view.phase) ? mark.word : markOf(Planned).word};
@@ -104,14 +138,18 @@ Line lineOfSteps(const QString& name, const LineSteps& steps, bool hasStages,
     for (const auto& [at, own] : stages) {
         line.bars.at(at) = barOfSteps(own, view);
     }
-    if (const run::StepView* current = run::currentStep(view);
-        std::ranges::count(steps, current) > 0) {
+    auto own = std::ranges::find(steps, run::currentStep(view));
+    own = own != steps.end() ? own : std::ranges::find_if(steps, isUnderWay);
+    if (own != steps.end()) {
+        const run::StepView* current = *own;
         line.step = current->id;
         if (line.now.tone == Tone::Accent) {
             line.now.word = localTimes(
                 (current->heldUpBy.isEmpty() ? current->title : current->heldUpBy).translated(),
                 now);
         }
+    } else if (line.now.tone == Tone::Muted && !run::isEnded(view.phase) && isMidway(steps)) {
+        line.now = markOf(run::StepState::Waiting);
     }
     return line;
 }
@@ -134,31 +172,98 @@ void markFailedChecks(Line& line, const NodeId& node, const run::RunView& view)
     }
 }
 
-} // namespace
-
-std::vector<ProgressLine> progressLines(const run::RunView& view,
-                                        const service::ClusterStatus* status, TimePoint now)
+std::vector<Line> phaseLines(const run::RunView& view, TimePoint now)
 {
     std::vector<Line> lines;
-    std::vector<NodeId> nodes = view.order;
-    std::map<NodeId, LineSteps> byNode;
     for (const PhaseGroup& group : phaseGroups(view.steps)) {
         LineSteps steps;
         for (std::size_t at = group.first; at < group.end; ++at) {
-            const run::StepView& step = view.steps[at];
-            // A final step for the whole cluster must not make the node that runs it look
-            // unfinished.
-            const bool isOfCluster =
-                !step.node || (step.phase == run::StepPhase::Finish && !step.startedAt);
-            (group.isNamed || isOfCluster ? steps : byNode[*step.node]).push_back(&step);
-            if (step.node && std::ranges::count(nodes, *step.node) == 0) {
-                nodes.push_back(*step.node);
-            }
+            steps.push_back(&view.steps[at]);
         }
         if (group.isNamed) {
             lines.push_back(lineOfSteps(group.title, steps, /*hasStages=*/false, view, now));
         }
     }
+    return lines;
+}
+
+std::vector<NodeId> nodesOfRun(const run::RunView& view)
+{
+    std::vector<NodeId> nodes = view.order;
+    std::set<NodeId> known(nodes.begin(), nodes.end());
+    for (const run::StepView& step : view.steps) {
+        if (step.node && known.insert(*step.node).second) {
+            nodes.push_back(*step.node);
+        }
+    }
+    return nodes;
+}
+
+/// The nodes that have failed a check, or have fallen silent.
+std::set<NodeId> troubledNodes(const run::RunView& view)
+{
+    std::set<NodeId> nodes(view.nodesSilent.begin(), view.nodesSilent.end());
+    for (const auto& check : view.attention.value_or(run::Attention()).overridable) {
+        nodes.insert(check.node.value_or(NodeId()));
+    }
+    const run::StepView* step = run::currentStep(view);
+    if (view.attention && view.attention->isFailure() && step != nullptr && step->node) {
+        nodes.insert(*step->node);
+    }
+    return nodes;
+}
+
+} // namespace
+
+std::vector<NodeId> NodeProgress::named() const
+{
+    std::vector<NodeId> nodes = failed;
+    nodes.insert(nodes.end(), inWork.begin(), inWork.end());
+    return nodes;
+}
+
+QString NodeProgress::text() const
+{
+    return dotted({failed.empty() ? QString() : QObject::tr("Failed: %1").arg(failed.size()),
+                   inWork.empty() ? QString() : QObject::tr("In progress: %1").arg(inWork.size()),
+                   QObject::tr("Done: %1").arg(done), QObject::tr("To do: %1").arg(waiting)});
+}
+
+NodeProgress nodeProgress(const run::RunView& view)
+{
+    NodeProgress progress;
+    const std::set<NodeId> troubled = troubledNodes(view);
+    std::map<NodeId, LineSteps> byNode = stepsByNode(view);
+    for (const NodeId& node : nodesOfRun(view)) {
+        const LineSteps& steps = byNode[node];
+        if (steps.empty()) {
+            continue;
+        }
+        if (troubled.contains(node)
+            || std::ranges::count(steps, run::StepState::Failed, &run::StepView::state) > 0) {
+            progress.failed.push_back(node);
+        } else if (std::ranges::any_of(steps, isUnderWay) || isMidway(steps)
+                   || view.nodeOut == node) {
+            progress.inWork.push_back(node);
+        } else if (std::ranges::all_of(steps, isOver)) {
+            ++progress.done;
+        } else {
+            ++progress.waiting;
+        }
+    }
+    return progress;
+}
+
+std::vector<ProgressLine> progressLines(const run::RunView& view,
+                                        const service::ClusterStatus* status, TimePoint now)
+{
+    const bool isLarge = isLargeCluster(view.order.size());
+    std::vector<Line> lines = isLarge ? std::vector<Line>() : phaseLines(view, now);
+    if (!lines.empty()) {
+        return lines;
+    }
+    std::vector<NodeId> nodes = isLarge ? nodeProgress(view).named() : nodesOfRun(view);
+    std::map<NodeId, LineSteps> byNode = stepsByNode(view);
     const bool hasStages = std::ranges::any_of(view.steps, [](const run::StepView& step) {
         return step.phase == run::StepPhase::Install || step.phase == run::StepPhase::Restart;
     });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/RunProgress.h"
 
+#include "core/domain/ClusterSize.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Fold.h"
@@ -33,6 +34,10 @@ RunProgress::RunProgress(const UiContext& context, QWidget* details, QWidget* pa
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(theme.px(12));
+    m_counts = new TextLabel(theme, TextStyle::Body, {}, this);
+    m_counts->setObjectName(QStringLiteral("runCounts"));
+    m_counts->setWordWrap(true);
+    column->addWidget(m_counts);
     column->addWidget(makeNodes());
     auto* client = new Card(theme, tr("What a client sees"), this);
     client->setCaption(tr("Gaps mean no data"));
@@ -45,9 +50,14 @@ RunProgress::RunProgress(const UiContext& context, QWidget* details, QWidget* pa
     m_lanes->setObjectName(QStringLiteral("runLanes"));
     m_stepsFold = addFold(theme, *card->content(), context.settings, "runStepsFold",
                           tr("Steps and output"), makeSteps());
-    connect(m_stepsFold->findChild<QAbstractButton*>(), &QAbstractButton::toggled, this,
-            &RunProgress::revealChosen);
-    addFold(theme, *card->content(), context.settings, "runTimelineFold", tr("Timeline"), m_lanes);
+    connect(m_stepsFold->findChild<QAbstractButton*>(), &QAbstractButton::toggled, this, [this] {
+        refresh();
+        revealChosen();
+    });
+    const Fold* timeline = addFold(theme, *card->content(), context.settings, "runTimelineFold",
+                                   tr("Timeline"), m_lanes);
+    connect(timeline->findChild<QAbstractButton*>(), &QAbstractButton::toggled, this,
+            &RunProgress::showLanes);
     addFold(theme, *card->content(), context.settings, "runDetailsFold", tr("Details"), details);
     connect(m_lanes, &LaneChart::segmentChosen, this, &RunProgress::choose);
     connect(m_table, &TableView::selectedIdsChanged, this, [this] {
@@ -102,34 +112,58 @@ QWidget* RunProgress::makeSteps()
 void RunProgress::showRun(service::RunViewPtr view)
 {
     const service::RunViewPtr before = std::exchange(m_view, std::move(view));
-    const std::vector<PhaseGroup> groups = phaseGroups(m_view->steps);
     const bool hasJustStopped = before != nullptr && m_view->attention && !before->attention;
     if (before == nullptr || before->id != m_view->id
         || m_chosen == run::currentStepId(*before).value || hasJustStopped) {
         m_chosen = run::currentStepId(*m_view).value;
     }
+    showNodes(before == nullptr || before->stepNumber != m_view->stepNumber);
+    m_availability->setAvailability(run::availabilityOf(*m_view, m_context.clock.now()));
+    m_availability->parentWidget()->setVisible(!m_availability->isHidden());
+    showLanes();
+    refresh();
+}
+
+void RunProgress::showNodes(bool hasMoved)
+{
+    const bool isLarge = isLargeCluster(m_view->order.size());
+    const bool hasPhases = std::ranges::any_of(
+        m_view->steps, [](const run::StepView& step) { return !step.namedPhase.isEmpty(); });
+    m_counts->setText(isLarge ? nodeProgress(*m_view).text() : QString());
+    m_counts->setVisible(isLarge);
     const auto* cluster = m_context.clusters.service(m_view->cluster.id);
-    m_lines->renameColumn(QStringLiteral("name"),
-                          !groups.empty() && groups.front().isNamed ? tr("Phase") : tr("Node"));
+    m_lines->renameColumn(QStringLiteral("name"), hasPhases && !isLarge ? tr("Phase") : tr("Node"));
     const std::vector<ProgressLine> lines = progressLines(
         *m_view, cluster != nullptr ? cluster->status().get() : nullptr, m_context.clock.now());
     m_lines->setRows(lines);
     m_nodes->fitHeight(std::clamp(m_lines->rowCount(), 1, kProgressRowsMax));
-    if (before == nullptr || before->stepNumber != m_view->stepNumber) {
+    if (hasMoved && !isLarge) { // there the failed nodes are at the top, and stay in view
         const auto line =
             std::ranges::find(lines, run::currentStepId(*m_view), &ProgressLine::step);
         m_nodes->scrollTo(m_nodes->model()->index(int(line - lines.begin()), 0));
     }
     m_nodes->parentWidget()->setVisible(m_lines->rowCount() > 0);
-    m_availability->setAvailability(run::availabilityOf(*m_view, m_context.clock.now()));
-    m_availability->parentWidget()->setVisible(!m_availability->isHidden());
+}
+
+/// The thousands of steps of a large cluster are prepared only for a section that is open.
+bool RunProgress::needsUpdate(const QWidget& section) const
+{
+    return m_view != nullptr
+           && (!isLargeCluster(m_view->order.size()) || section.isVisibleTo(this));
+}
+
+void RunProgress::showLanes()
+{
+    if (!needsUpdate(*m_lanes)) {
+        return;
+    }
     // Once leadership has moved, marking the leader would suggest that it did not go last.
+    const auto* cluster = m_context.clusters.service(m_view->cluster.id);
     const auto leader = cluster != nullptr ? cluster->status()->assessment.leader : std::nullopt;
     const bool marksLeader =
         !run::isEnded(m_view->phase) && !m_view->order.empty() && leader == m_view->order.back();
-    m_lanes->setData(
-        lanesOf(*m_view, groups, marksLeader ? leader : std::nullopt, m_context.clock.now()));
-    refresh();
+    m_lanes->setData(lanesOf(*m_view, phaseGroups(m_view->steps),
+                             marksLeader ? leader : std::nullopt, m_context.clock.now()));
 }
 
 void RunProgress::showSteps()
@@ -155,7 +189,7 @@ void RunProgress::choose(const QString& step)
 
 void RunProgress::refresh()
 {
-    if (m_view == nullptr) {
+    if (!needsUpdate(*m_table)) {
         return;
     }
     const QScopedValueRollback refreshing(m_isRefreshing, true);

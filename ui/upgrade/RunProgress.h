@@ -31,6 +31,9 @@ private:
     QWidget* makeNodes();
     QWidget* makeSteps();
     void choose(const QString& step);
+    void showNodes(bool hasMoved);
+    [[nodiscard]] bool needsUpdate(const QWidget& section) const;
+    void showLanes();
     void refresh();
     void revealChosen();
 
@@ -39,6 +42,7 @@ private:
     QString m_chosen; ///< the ID of the selected step
     bool m_isRefreshing = false;
     TableView* m_nodes = nullptr;
+    TextLabel* m_counts = nullptr; ///< only in a large cluster
     SnapshotTableModel<ProgressLine>* m_lines = nullptr;
     AvailabilityStrip* m_availability = nullptr;
     Fold* m_stepsFold = nullptr;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/RunWords.h"
 
+#include "core/domain/ClusterSize.h"
 #include "core/run/InspectionText.h"
 #include "core/run/Unserved.h"
 #include "core/service/run/Rollback.h"
@@ -120,7 +121,10 @@ bool canEndAndPlan(const run::RunView& view)
 
 QString runTitleText(const run::RunView& view)
 {
-    const QString title = run::shortTitle(view.title).translated();
+    QString title = run::shortTitle(view.title).translated();
+    if (isLargeCluster(view.order.size())) { // the page counts the nodes
+        return title;
+    }
     const std::vector<PhaseGroup> phases = phaseGroups(view.steps);
     const auto phase = std::ranges::find_if(phases, [&view](const PhaseGroup& group) {
         return group.isNamed && group.contains(std::size_t(view.stepNumber) - 1);
@@ -244,7 +248,7 @@ std::vector<KeyValueItem> cleanupItems(const run::RunView& view)
 {
     std::vector<KeyValueItem> items;
     for (const run::ObligationView& task : view.obligations) {
-        if (task.openedAt) {
+        if (task.isOpen() || (task.openedAt && !isLargeCluster(view.order.size()))) {
             items.push_back({task.text().translated(),
                              cleanupStateText(task, run::isEnded(view.phase)), TextStyle::Body,
                              task.isOpen() ? Tone::Warn : Tone::Muted,
@@ -279,6 +283,9 @@ std::vector<KeyValueItem> runDetails(const run::RunView& view, TimePoint now)
     }
     for (const run::InspectionView& seen : view.inspections) {
         const bool hasFailed = std::ranges::any_of(seen.checks, &procedure::CheckResult::blocks);
+        if (!hasFailed && isLargeCluster(view.order.size())) { // the report has them
+            continue;
+        }
         items.push_back({run::titleOf(seen).translated(),
                          Text::join(run::linesOf(view, seen), ". ").translated(), TextStyle::Body,
                          hasFailed ? Tone::Warn : Tone::Plain,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/commands/HostText.h"
 
+#include "core/domain/ClusterSize.h"
+
 #include <QJsonArray>
 
 namespace quorate::ctl {
@@ -20,6 +22,26 @@ QString sourceWord(HostSetting::Source source)
 }
 
 /// A setting that is the same on every host has one row.
+/// One entry for each host, but hosts with the same value share one if they are many or all.
+std::vector<std::pair<HostSetting, QStringList>>
+hostsBySetting(const std::vector<std::vector<HostSetting>>& hosts,
+               const std::vector<service::HostReport>& reports, size_t index, bool isCommon)
+{
+    std::vector<std::pair<HostSetting, QStringList>> entries;
+    for (size_t host = 0; host < hosts.size(); ++host) {
+        const HostSetting& setting = hosts[host][index];
+        const auto same = std::ranges::find_if(entries, [&setting](const auto& entry) {
+            return entry.first.value == setting.value && entry.first.source == setting.source;
+        });
+        if (same != entries.end() && (isCommon || isLargeCluster(hosts.size()))) {
+            same->second.append(reports[host].host.value);
+        } else {
+            entries.emplace_back(setting, QStringList{reports[host].host.value});
+        }
+    }
+    return entries;
+}
+
 std::vector<TextList> settingRows(const systems::Definition& definition, const ClusterFile& file,
                                   const std::vector<service::HostReport>& reports,
                                   DefaultSettings defaults)
@@ -38,14 +60,12 @@ std::vector<TextList> settingRows(const systems::Definition& definition, const C
                                      return settings[index].value == first.value
                                             && settings[index].source == first.source;
                                  });
-        for (size_t host = 0; host < (isCommon ? 1 : hosts.size()); ++host) {
-            const HostSetting& setting = hosts[host][index];
+        for (const auto& [setting, names] : hostsBySetting(hosts, reports, index, isCommon)) {
             const bool isNews =
                 setting.source > HostSetting::Source::Discovered
                 || (setting.source == HostSetting::Source::Discovered && !setting.value.isEmpty());
             if (isNews || defaults == DefaultSettings::Shown) {
-                rows.push_back({setting.id,
-                                isCommon ? Text::tr("all hosts") : Text(reports[host].host.value),
+                rows.push_back({setting.id, isCommon ? Text::tr("all hosts") : nodeSequence(names),
                                 service::sourceName(setting.source), setting.value});
             }
         }

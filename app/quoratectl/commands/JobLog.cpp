@@ -93,6 +93,9 @@ void JobLog::printBatch(const run::RunView& view)
 
 void JobLog::printInspections(const run::RunView& view)
 {
+    if (m_inspections == view.inspections) {
+        return;
+    }
     for (const run::InspectionView& seen : view.inspections) {
         if (m_inspections && std::ranges::count(*m_inspections, seen) == 0
             && (m_isVerbose || run::linesOf(view, seen).size() > 1)) {

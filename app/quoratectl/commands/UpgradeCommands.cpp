@@ -7,6 +7,7 @@
 #include "app/quoratectl/commands/RunChoice.h"
 #include "app/quoratectl/commands/updates/DirectRuns.h"
 #include "app/quoratectl/commands/updates/UpdatesCommand.h"
+#include "core/domain/ClusterSize.h"
 #include "core/domain/Hooks.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/NodeTargets.h"
@@ -235,7 +236,7 @@ void printPlanWarnings(const procedure::Plan& plan)
     }
     for (auto hook = hooks.begin(); hook != hooks.end(); ++hook) {
         hook->removeDuplicates();
-        print(Text::tr("  hook %1: on %2").arg(hook.key(), Text::list(*hook)));
+        print(Text::tr("  hook %1: on %2").arg(hook.key(), nodeList(*hook)));
     }
 }
 

@@ -2,6 +2,7 @@
 #include "core/procedure/plan/PlanSummary.h"
 
 #include "core/base/TimeWords.h"
+#include "core/domain/ClusterSize.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/StepEffects.h"
@@ -86,7 +87,7 @@ Text orderOfPlan(const Plan& plan, const std::optional<NodeId>& leader)
     }
     const bool skipsLeader =
         leader && !nodes.contains(named) && hasEffect(plan, &StepEffects::takesAway);
-    return Text::sentences({Text::join(nodes, ", "),
+    return Text::sentences({nodeSequence(nodes),
                             skipsLeader ? Text::tr("%1 is left out").arg(named) : Text(),
                             (plan.estimates.empty() ? Text::tr("About %1")
                                                     : Text::tr("About %1, based on earlier runs"))

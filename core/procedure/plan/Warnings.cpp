@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/domain/ClusterSize.h"
 #include "core/domain/OnlyVoter.h"
 #include "core/procedure/Words.h"
 #include "core/procedure/plan/NodeChoices.h"
@@ -15,7 +16,7 @@ Text nameList(const std::vector<NodeId>& nodes)
     for (const NodeId& node : nodes) {
         names.append(node.value);
     }
-    return Text::list(names);
+    return nodeList(names);
 }
 
 std::optional<PlanWarning> aboutRules(const Plan& plan)

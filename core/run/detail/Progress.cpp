@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Progress.h"
 
+#include "core/domain/ClusterSize.h"
 #include "core/domain/Hooks.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/quorum/Service.h"
@@ -342,8 +343,8 @@ TextList leftOut(const Plan& plan, const RunState& state)
         }
     }
     if (!old.isEmpty()) {
-        parts.prepend(Text::tr("%1 were not upgraded", "%1 was not upgraded", old.size())
-                          .arg(Text::list(old)));
+        parts.prepend(
+            Text::tr("%1 were not upgraded", "%1 was not upgraded", old.size()).arg(nodeList(old)));
     }
     return parts;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/cluster/CheckVerdict.h"
 
+#include "core/domain/ClusterSize.h"
 #include "core/run/HostChecks.h"
 #include "core/system/HostChecks.h"
 
@@ -137,7 +138,7 @@ TextList checkNotices(const std::vector<CheckResult>& results)
                 nodes.append(other.node->value);
             }
         }
-        const Text where = Text::join({result.id, Text::list(nodes)}, "; ");
+        const Text where = Text::join({result.id, nodeList(nodes)}, "; ");
         const Text line =
             (isUnverified ? Text::tr("Not verified (%2): %1") : Text::layout("%1 (%2)"))
                 .arg(result.text, where);

@@ -2,6 +2,7 @@
 #include "core/service/plan/Admission.h"
 
 #include "core/base/Async.h"
+#include "core/domain/ClusterSize.h"
 #include "core/run/Machine.h"
 #include "core/service/cluster/CheckVerdict.h"
 
@@ -61,7 +62,7 @@ void addTarget(const procedure::Plan& plan, Admission& out)
     }
     if (!untouched.isEmpty()) {
         out.notices.append(Text::tr("This plan does not install %1 on %2")
-                               .arg(plan.targetVersion.toString(), Text::list(untouched)));
+                               .arg(plan.targetVersion.toString(), nodeList(untouched)));
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/plan/Patching.h"
 
+#include "core/domain/ClusterSize.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/product/UpdateBoard.h"
 #include "core/service/plan/PlanNow.h"
@@ -55,7 +56,7 @@ Error nothingToInstall(const UpdateSurvey& hosts, const TextList& idle,
     PlanWarnings notices = noticesFor(resolved.request, hosts, {});
     std::ranges::copy(resolved.notices, std::back_inserter(notices));
     const Text why = withNoticeTexts(
-        Text::tr("There is nothing to install on %1").arg(Text::list(idle)), notices);
+        Text::tr("There is nothing to install on %1").arg(nodeList(english(idle))), notices);
     if (!procedure::blockedFixesIn(notices).isEmpty()) {
         return blockedFixError(why);
     }

@@ -2,6 +2,7 @@
 #include "core/service/plan/UpdateNotices.h"
 
 #include "core/base/HostOutput.h"
+#include "core/domain/ClusterSize.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/product/UpdateBoard.h"
 
@@ -84,7 +85,7 @@ TextList blockedFixes(const UpdateSurvey& hosts)
     for (const auto& [fix, nodes] : nodesByFix) {
         const Text cause = fix.second.isEmpty() ? Text::tr("Its dependencies cannot be met.")
                                                 : hostOutput(fix.second);
-        texts.append(Text::tr("%1 on %2 (%3)").arg(fix.first, Text::list(nodes), cause));
+        texts.append(Text::tr("%1 on %2 (%3)").arg(fix.first, nodeList(nodes), cause));
     }
     return texts;
 }

@@ -3,6 +3,7 @@
 
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/commands/PackageOptions.h"
+#include "core/domain/ClusterSize.h"
 #include "core/run/HostChecks.h"
 #include "core/service/cluster/CheckVerdict.h"
 
@@ -111,7 +112,7 @@ void printPreflight(std::vector<CheckResult> results)
         });
         print(Text::layout("%1: %2 (%3)")
                   .arg(outcomeNames(first).second, first.title,
-                       Text::join({first.id, Text::list(nodes)}, "; ")));
+                       Text::join({first.id, nodeList(nodes)}, "; ")));
         for (const Text& detail :
              {first.text, first.outcome == CheckOutcome::NotVerified ? Text() : first.cure}) {
             if (!hasPassed && !detail.isEmpty()) {

@@ -2,6 +2,7 @@
 #include "app/quoratectl/commands/updates/UpdatesCommand.h"
 
 #include "app/quoratectl/Commands.h"
+#include "core/domain/ClusterSize.h"
 #include "core/product/UpdateBoard.h"
 #include "core/product/VersionOffers.h"
 
@@ -73,7 +74,7 @@ void printVersionOffers(const UpdateSurvey& survey)
         notes << offer.problem << offer.passedOverText();
         for (const auto& [version, nodes] : offer.lacking) {
             notes.append(Text::tr("The repositories of %1 do not offer %2 %3")
-                             .arg(Text::list(nodes), offer.package, version));
+                             .arg(nodeList(nodes), offer.package, version));
         }
     }
     notes.removeAll(Text());
@@ -157,11 +158,11 @@ void listUpdates(Session& session)
 void printUpdates(const UpdatesByNode& updates)
 {
     std::vector<TextList> rows;
-    std::ranges::transform(
-        sharedUpdates(updates), std::back_inserter(rows), [](const SharedUpdate& one) {
-            return TextList{one.update.name, one.update.from, one.update.to,
-                            one.nodes.join(QStringLiteral(", ")), kindText(one.update)};
-        });
+    std::ranges::transform(sharedUpdates(updates), std::back_inserter(rows),
+                           [](const SharedUpdate& one) {
+                               return TextList{one.update.name, one.update.from, one.update.to,
+                                               nodeSequence(one.nodes), kindText(one.update)};
+                           });
     if (!rows.empty()) {
         print({});
         printTable({Text::tr("PACKAGE"), Text::tr("INSTALLED"), Text::tr("NEW VERSION"),
