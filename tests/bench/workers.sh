@@ -100,9 +100,9 @@ bench_run() {
   row "The same: Quorate's data folder" "$(du -sm "$work/home" | cut -f 1) MiB" '' '' '' ''
 }
 
-if ! { [ $# -ge 2 ] && [ "$1" -ge 2 ] && [ -x "$2/quoratectl" ]; } 2>/dev/null; then
-  fail "Usage: $0 WORKERS PROGRAMS-FOLDER [BATCH]. It needs at least 2 workers, and quoratectl in that folder."
-fi
+[ $# -ge 2 ] || fail "Usage: $0 WORKERS PROGRAMS-FOLDER [BATCH]"
+[ "$1" -ge 2 ] 2>/dev/null || fail "The number of workers must be 2 or more, not $1."
+[ -x "$2/quoratectl" ] || fail "$2 has no quoratectl. Name the folder bin of a build."
 workers=$1 programs=$(readlink -f "$2") batch=${3:-10%} rows=$(readlink -m "${QUORATE_BENCH_ROWS:-/dev/null}")
 enter_namespaces "$@"
 start_control_plane "$tests/../resources/standard"
