@@ -3,11 +3,29 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
 #include <array>
 
 namespace quorate {
 namespace act {
 namespace {
+
+/// One pass finds what mentionsVariable would for each name, because a plan binds thousands of long
+/// scripts.
+void addMentioned(const QString& text, const Variables& available, Variables& mentioned)
+{
+    const auto isOfName = [](QChar c) {
+        return c == u'_' || (c.unicode() < 128 && c.isLetterOrNumber());
+    };
+    for (qsizetype at = text.indexOf(u'$'); at >= 0; at = text.indexOf(u'$', at + 1)) {
+        QStringView rest = QStringView(text).sliced(at + 1);
+        rest = rest.sliced(rest.startsWith(u'{') ? 1 : 0);
+        const QStringView name(rest.begin(), std::ranges::find_if_not(rest, isOfName));
+        if (const auto found = available.find(name.toString()); found != available.end()) {
+            mentioned.insert(*found);
+        }
+    }
+}
 
 constexpr std::array<std::pair<const char*, bool Command::*>, 6> kCommandFlags{
     {{"job", &Command::isJob},
@@ -55,12 +73,11 @@ bool Command::setTraits(const QStringList& words)
 
 void Command::bind(const Variables& available)
 {
-    variables = available;
-    std::erase_if(variables, [this](const auto& variable) {
-        return !mentionsVariable(run.text, variable.first)
-               && !mentionsVariable(check.text, variable.first)
-               && !mentionsVariable(host, variable.first);
-    });
+    Variables mentioned;
+    for (const QString* text : {&run.text, &check.text, &host}) {
+        addMentioned(*text, available, mentioned);
+    }
+    variables = std::move(mentioned);
 }
 
 } // namespace act

@@ -6,6 +6,7 @@
 #include "core/quorum/Rules.h"
 
 #include <algorithm>
+#include <set>
 
 namespace quorate::quorum {
 namespace detail {
@@ -254,9 +255,15 @@ void addReasons(const detail::Evidence& evidence, Assessment& a)
             a.reasons.append(disagreement.text);
         }
     }
+    if (a.service.problems.empty()) {
+        return;
+    }
+    // Comparing two texts renders both, and each of hundreds of nodes may have a reason.
+    const QStringList said = english(a.reasons);
+    std::set<QString> known(said.begin(), said.end());
     for (const Problem& problem : a.service.problems) {
         // Two owners are among the disagreements.
-        if (problem.id != kTwoOwners && !a.reasons.contains(problem.text)) {
+        if (problem.id != kTwoOwners && known.insert(problem.text.english()).second) {
             a.reasons.append(problem.text);
         }
     }

@@ -6,6 +6,8 @@
 #include "core/system/HostChecks.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 namespace quorate::service {
 
@@ -125,24 +127,26 @@ Text titleWithOverrides(const Text& title, const QStringList& overrides)
 
 TextList checkNotices(const std::vector<CheckResult>& results)
 {
+    std::map<std::pair<QString, QString>, QStringList> nodes;
+    for (const CheckResult& result : results) {
+        if (result.node) {
+            nodes[{result.id, result.text.english()}].append(result.node->value);
+        }
+    }
     TextList lines;
+    std::set<QString> said;
     for (const CheckResult& result : results) {
         const bool isUnverified = result.outcome == CheckOutcome::NotVerified;
         if (result.outcome == CheckOutcome::Passed
             || (!isUnverified && result.severity != Severity::Info)) {
             continue;
         }
-        QStringList nodes;
-        for (const CheckResult& other : results) {
-            if (other.node && other.id == result.id && other.text == result.text) {
-                nodes.append(other.node->value);
-            }
-        }
-        const Text where = Text::join({result.id, nodeList(nodes)}, "; ");
+        const Text where =
+            Text::join({result.id, nodeList(nodes[{result.id, result.text.english()}])}, "; ");
         const Text line =
             (isUnverified ? Text::tr("Not verified (%2): %1") : Text::layout("%1 (%2)"))
                 .arg(result.text, where);
-        if (!lines.contains(line)) {
+        if (said.insert(line.english()).second) {
             lines.append(line);
         }
     }

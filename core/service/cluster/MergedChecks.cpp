@@ -39,4 +39,30 @@ std::vector<MergedCheck> withPassesMerged(const std::vector<procedure::CheckResu
     return merged;
 }
 
+std::vector<procedure::CheckResult>
+withManyFindingsCounted(const std::vector<procedure::CheckResult>& findings)
+{
+    constexpr qsizetype kKept = 3;
+    std::map<QString, QStringList> nodes;
+    for (const procedure::CheckResult& finding : findings) {
+        nodes[finding.id].append(finding.node.value_or(NodeId()).value);
+    }
+    std::vector<procedure::CheckResult> kept;
+    std::map<QString, qsizetype> seen;
+    for (const procedure::CheckResult& finding : findings) {
+        const QStringList& names = nodes[finding.id];
+        const qsizetype before = seen[finding.id]++;
+        if (before < kKept || !isLargeCluster(std::size_t(names.size()))) {
+            kept.push_back(finding);
+        } else if (before == kKept) {
+            procedure::CheckResult& rest = kept.emplace_back(finding);
+            rest.node.reset();
+            rest.text =
+                Text::tr("This check also has findings on %1. The preflight checks list them")
+                    .arg(nodeList(names.mid(kKept)));
+        }
+    }
+    return kept;
+}
+
 } // namespace quorate::service

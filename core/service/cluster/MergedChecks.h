@@ -15,4 +15,9 @@ struct MergedCheck {
 [[nodiscard]] std::vector<MergedCheck>
 withPassesMerged(const std::vector<procedure::CheckResult>& results);
 
+/// If a check has findings on many nodes, the first few stay, and one more names the other nodes.
+/// A plan could not hold them all, because its texts have a limit.
+[[nodiscard]] std::vector<procedure::CheckResult>
+withManyFindingsCounted(const std::vector<procedure::CheckResult>& findings);
+
 } // namespace quorate::service

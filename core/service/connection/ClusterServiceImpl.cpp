@@ -3,6 +3,7 @@
 
 #include "core/domain/ClusterSize.h"
 #include "core/domain/ClusterTraits.h"
+#include "core/domain/PlatformFacts.h"
 #include "core/quorum/LostSight.h"
 #include "core/quorum/Service.h"
 #include "core/service/cluster/KeptPassword.h"
@@ -226,9 +227,11 @@ void ClusterServiceImpl::publish()
     status->readOnly = m_link.profile().readOnly;
     status->practice = m_link.profile().file.practice && status->snapshot->isSandbox();
     status->speed = status->practice ? m_link.profile().file.practice->speed : 1;
-    status->leaseNamespace = m_link.platform().isSet()
-                                 ? m_link.platform().capabilities().leaseNamespace
-                                 : m_link.profile().leaseNamespace;
+    // Hosts have no namespaces, and their capabilities hold the settings of every node.
+    status->leaseNamespace =
+        m_link.platform().isSet() && !factsOf(status->identity.platform).usesSsh
+            ? m_link.platform().capabilities().leaseNamespace
+            : m_link.profile().leaseNamespace;
     status->asksEtcd = m_link.account().etcd != nullptr && !m_link.etcdError();
     status->etcdError = m_link.etcdError();
     status->lease = m_lease && m_lease->expiresAt > now ? m_lease : std::nullopt;

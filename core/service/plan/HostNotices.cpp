@@ -4,6 +4,7 @@
 #include "core/procedure/StepEffects.h"
 #include "core/run/HostChecks.h"
 #include "core/service/cluster/CheckVerdict.h"
+#include "core/service/cluster/MergedChecks.h"
 #include "core/system/Definition.h"
 
 namespace quorate::service {
@@ -67,6 +68,11 @@ std::vector<procedure::InspectionRequest> noticeRequests(const procedure::Plan& 
     return all;
 }
 
+bool isForPlan(const procedure::CheckResult& result)
+{
+    return (result.severity == Severity::Info && isFinding(result)) || needsAcceptance(result);
+}
+
 /// A warning is accepted by its ID, so the findings on several hosts share one.
 void addHostFinding(procedure::Plan& plan, const procedure::CheckResult& result)
 {
@@ -88,24 +94,31 @@ void addHostFinding(procedure::Plan& plan, const procedure::CheckResult& result)
 Async<procedure::Plan> withHostNotices(Context& context, ClusterService& cluster,
                                        const procedure::Plan& plan)
 {
-    Async<procedure::Plan> all = ready<procedure::Plan>(plan);
+    using procedure::Inspection;
+    std::vector<Async<Inspection>> asked;
     for (const auto& request : noticeRequests(plan, warningChecksOf(cluster))) {
-        const Resolver<CheckResults> answer;
+        const Resolver<Inspection> answer;
         deliver(inspect(context, cluster, request), &cluster,
-                [answer](const Result<procedure::Inspection>& found) {
-                    answer.resolve(found.value_or(procedure::Inspection{}).checks);
+                [answer](const Result<Inspection>& found) {
+                    answer.resolve(found.value_or(Inspection{}));
                 });
-        all = andThen(all, [results = answer.future()](const procedure::Plan& soFar) {
-            return andThen(results, [soFar](const CheckResults& found) -> Result<procedure::Plan> {
-                procedure::Plan noted = soFar;
-                for (const procedure::CheckResult& result : found) {
-                    addHostFinding(noted, result);
-                }
-                return noted;
-            });
-        });
+        asked.push_back(answer.future());
     }
-    return all;
+    return all<Inspection>(std::move(asked))
+        .then([plan](const std::vector<Result<Inspection>>& answers) -> Result<procedure::Plan> {
+            CheckResults findings;
+            for (const Result<Inspection>& answer : answers) {
+                if (!answer) {
+                    return fail(answer.error());
+                }
+                std::ranges::copy_if(answer->checks, std::back_inserter(findings), isForPlan);
+            }
+            procedure::Plan noted = plan;
+            for (const procedure::CheckResult& result : withManyFindingsCounted(findings)) {
+                addHostFinding(noted, result);
+            }
+            return noted;
+        });
 }
 
 } // namespace quorate::service

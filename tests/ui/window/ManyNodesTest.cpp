@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/cluster/MergedChecks.h"
 #include "tests/ui/window/WindowFixture.h"
 
 #include "tests/fixtures/ManyWorkers.h"
@@ -90,13 +91,27 @@ TEST(ManyNodesChecks, PassesShareARowAndEachFailureKeepsItsOwn)
         results.push_back(
             {u"drain"_qs, u"Drain"_qs, Severity::Error,
              worker > 298 ? procedure::CheckOutcome::Failed : procedure::CheckOutcome::Passed,
-             fixtures::workerId(worker), Text(QString::number(worker))});
+             fixtures::workerId(worker), Text(QString::number(worker)), Text()});
     }
     const std::vector<CheckRow> rows = checkRows(results);
     ASSERT_EQ(rows.size(), 3U);
     EXPECT_EQ(rows[1].node, u"worker-300"_qs);
     EXPECT_TRUE(rows[2].node.endsWith(u"worker-5 and 293 more"));
     EXPECT_EQ(rows[2].found, QString());
+}
+
+TEST(ManyNodesChecks, APlanGetsTheFirstFindingsOfACheckAndACountOfTheRest)
+{
+    std::vector<procedure::CheckResult> findings;
+    for (int worker = 1; worker <= 300; ++worker) {
+        procedure::CheckResult& finding = findings.emplace_back();
+        finding.id = worker > 295 ? u"rare"_qs : u"common"_qs;
+        finding.node = fixtures::workerId(worker);
+    }
+    const auto kept = service::withManyFindingsCounted(findings);
+    ASSERT_EQ(kept.size(), 3U + 1 + 5);
+    EXPECT_TRUE(kept[3].text.english().contains(u"worker-8 and 287 more"));
+    EXPECT_EQ(kept.back().node, fixtures::workerId(300));
 }
 
 } // namespace

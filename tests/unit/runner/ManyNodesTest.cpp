@@ -9,6 +9,8 @@
 
 #include <QJsonDocument>
 
+#include <random>
+
 namespace quorate::service {
 namespace {
 
@@ -91,6 +93,24 @@ TEST_F(ManyNodes, TheJournalHoldsTheirSnapshotCompressed)
     EXPECT_LT(10 * QJsonDocument(stored).toJson().size(), QJsonDocument(plain).toJson().size());
     EXPECT_TRUE(run::snapshotFromJson(stored).value() == *snapshot);
     EXPECT_TRUE(run::snapshotFromJson(plain).value() == *snapshot);
+}
+
+TEST(BoundVariables, AreThoseThatTheScriptMentions)
+{
+    const Variables available{{u"a"_qs, {}}, {u"ab"_qs, {}}, {u"a_1"_qs, {}}, {u"b"_qs, {}}};
+    const QString letters = u"$${}ab_1 ä"_qs;
+    std::mt19937 random(1); // NOLINT(cert-msc32-c,cert-msc51-cpp): the same scripts in every run
+    for (int round = 0; round < 2000; ++round) {
+        act::Command command;
+        for (int length = 0; length < 8; ++length) {
+            command.run.text += letters.at(qsizetype(random() % 10));
+        }
+        command.bind(available);
+        for (const auto& [name, value] : available) {
+            EXPECT_EQ(command.variables.contains(name), mentionsVariable(command.run.text, name))
+                << command.run.text.toStdString();
+        }
+    }
 }
 
 } // namespace
