@@ -9,7 +9,7 @@ readonly old=1.33.4 new=1.34.3 manifests=/etc/kubernetes/manifests pki=/etc/kube
 planes='1 2 3'
 patience=420 # kubeadm waits for four restarts in one step
 
-start_kubernetes() { # hosts [prefix of the node names]
+start_kubernetes() { # hosts [prefix of the node names [control planes]]
   needs_kubeadm
   start_lab "$1" kubeadm "${@:2}"
   connect kubeadm
@@ -362,6 +362,59 @@ case_single() {
   expect_version "$new"
   kubectl rollout status deployment web --timeout 2m
   expect_different "the pods" "$(web_pods)" "$pods"
+}
+
+# ---------------------------------------------------------------------------------------------------- batches
+
+are_both_out() {
+  [[ $(cordoned) == 'host-3 host-4' ]] &&
+    kubectl get pods -l app=web -o json | jq -e 'all(.items[]; .spec.nodeName | IN("host-3", "host-4") | not)'
+}
+
+planned_batches() { # size
+  ctl_json plan --procedure kubeadm-upgrade --param version="$new" --param batch="$1" |
+    jq -r '[.. | objects | select(.batch and .node).node] | unique | join(" ")'
+}
+
+case_batches() {
+  local holds
+  planes=1
+  start_kubernetes 4 host 1
+  holds=$(held_packages)
+
+  note "a batch stays within one zone"
+  kubectl label node host-2 host-3 topology.kubernetes.io/zone=a
+  kubectl label node host-4 topology.kubernetes.io/zone=b
+  expect_equal "the batch across zones" "$(planned_batches 100%)" ''
+  kubectl label node host-4 --overwrite topology.kubernetes.io/zone=a
+  expect_equal "the batch" "$(planned_batches 67%)" 'host-3 host-4'
+
+  note "a pod that only the nodes of the batch can run refuses it"
+  kubectl label node host-3 host-4 disk=fast
+  kubectl get deployment web -o json |
+    jq '{apiVersion, kind, metadata: {name: "fast"}, spec} | .spec.replicas = 1 | .spec.selector.matchLabels.app = "fast"
+      | .spec.template.metadata.labels.app = "fast" | .spec.template.spec.nodeSelector.disk = "fast"' | kubectl create -f -
+  kubectl rollout status deployment fast --timeout 2m
+  refused checks-failed upgrade --to "$new" --param batch=2 --accept outage --yes
+  expect_output 'default/fast'
+  expect_equal "cordoned nodes" "$(cordoned)" ''
+  kubectl delete deployment fast --cascade=foreground
+
+  note "two workers are out at once, and Quorate is killed"
+  lab load
+  with_stabilisation ctl_start upgrade --to "$new" --param batch=2 --accept outage --yes
+  await "both workers to be drained" are_both_out
+  ctl_kill
+  cat "$folder/driver.log"
+  are_both_out
+  ctl run resume
+  expect_version "$new"
+  expect_equal "held packages" "$(held_packages)" "$holds"
+  kubectl rollout status deployment web --timeout 2m
+  # The watcher also reports the planned outage of the only API server, and so fails.
+  lab verdict || true
+  jq -e '.acknowledged > 0 and .lost == 0' "$folder/lab/load.json"
+  expect_equal "broken budgets" "$(jq -r '.violations[] | select(test("fell below"))' "$folder/lab/load.json")" ''
 }
 
 run_case "$@"

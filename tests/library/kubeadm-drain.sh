@@ -174,17 +174,17 @@ add_worker() { # name, labels, cpu
 }
 
 test_batch_needs_room() {
-  pool='nodeSelector: {pool: a}' batch='a-1 a-2' node_name=a-1
+  pool='nodeSelector: {pool: a}' batch_nodes='a-1 a-2' node_name=a-1
   for name in a-1 a-2 a-3; do add_worker "$name" '{"pool": "a"}' 2; done
-  for on in $batch; do requests='cpu: 900m, memory: 1Gi' && add_pod "web-$on" web ReplicaSet "$pool"; done
+  for on in $batch_nodes; do requests='cpu: 900m, memory: 1Gi' && add_pod "web-$on" web ReplicaSet "$pool"; done
   add_budget web '{matchLabels: {app: web}}' 1
   succeeds check_drain
-  refuses 'Without a-1 a-2 a-3, no ready node suits .*default/web-a-1' eval 'batch="a-1 a-2 a-3"; check_drain'
+  refuses 'Without a-1 a-2 a-3, no ready node suits .*default/web-a-1' eval 'batch_nodes="a-1 a-2 a-3"; check_drain'
   on=a-3
   for requests in 'cpu: 201m' 'memory: 2049Mi' 'memory: 3e9'; do
     add_pod other other DaemonSet
     refuses 'no suitable node has room for these pods: default/web-a-.\.$' check_drain
-    succeeds eval 'batch=a-1; check_drain'
+    succeeds eval 'batch_nodes=a-1; check_drain'
     kubectl delete pod other
   done
   requests=''
@@ -198,14 +198,14 @@ test_batch_needs_room() {
 }
 
 test_batch_that_is_being_drained() {
-  batch='a-1 a-2' node_name=a-1 on=a-1 run_id=one
+  batch_nodes='a-1 a-2' node_name=a-1 on=a-1 run_id=one
   for name in a-1 a-2 a-3; do add_worker "$name" '{}' 2; done
   add_pod web web ReplicaSet
   add_budget web '{matchLabels: {app: web}}' 0
   kubectl patch pdb web --subresource status --type merge -p 'status: {expectedPods: 2}'
   refuses 'default/web allows no disruption' check_drain
-  for node_name in $batch; do succeeds cordon_for_work; done
-  for node_name in $batch; do succeeds check_drain; done
+  for node_name in $batch_nodes; do succeeds cordon_for_work; done
+  for node_name in $batch_nodes; do succeeds check_drain; done
   node_name=a-2
   succeeds eval 'end_drain; budgets_have_recovered'
   node_name=a-1
@@ -214,12 +214,12 @@ test_batch_that_is_being_drained() {
 }
 
 test_nodes_of_a_batch_are_drained_at_once() {
-  batch='a-1 a-2 a-3' run_id=one
-  for on in $batch; do add_worker "$on" '{}' 2 && add_pod "web-$on" web ReplicaSet; done
+  batch_nodes='a-1 a-2 a-3' run_id=one
+  for on in $batch_nodes; do add_worker "$on" '{}' 2 && add_pod "web-$on" web ReplicaSet; done
   kubectl cordon a-2
   for steps in cordon_for_work 'drain_seconds=60; drain_for_work' end_drain; do
     children=''
-    for node_name in $batch; do
+    for node_name in $batch_nodes; do
       call eval "$steps" &
       children="$children $!"
     done
@@ -231,8 +231,8 @@ test_nodes_of_a_batch_are_drained_at_once() {
 
 # Random pods run on the two nodes of a batch, and the scheduler gets a copy of each while these are cordoned.
 test_scheduler_agrees_on_places() {
-  batch='out-1 out-2' node_name=out-1
-  for name in $batch; do add_worker "$name" '{}' 2 && kubectl cordon "$name"; done
+  batch_nodes='out-1 out-2' node_name=out-1
+  for name in $batch_nodes; do add_worker "$name" '{}' 2 && kubectl cordon "$name"; done
   python3 "$tests/library/random-workloads.py" >objects
   kubectl create -f objects >/dev/null
   is_judged() { kubectl get pods -o json | jq -e 'all(.items[]; .spec.nodeName or .status.conditions)'; }

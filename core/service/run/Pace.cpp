@@ -106,13 +106,17 @@ TimePoint Bystanders::restsUntil(const NodeRecord& node) const
     return rests ? node.attemptedAt.value_or(TimePoint()) + m_interval : TimePoint();
 }
 
-bool needsFreshPoll(const procedure::Plan& made, const run::RunState& state, const NodeId& node)
+bool needsFreshPoll(const procedure::Plan& made, const run::RunState& state, const NodeId& node,
+                    TimePoint askedAt)
 {
     if (state.phase != run::RunPhase::Running || state.live.overlay) {
         return true;
     }
     const procedure::Plan& plan = run::planOf(made, state);
     return std::ranges::any_of(run::turnsOf(state), [&](const run::Turn* turn) {
+        if (state.batch.isOpen && askedAt >= turn->stageSince) {
+            return false; // another turn has asked for the poll
+        }
         if (turn->stage != run::Stage::Look) {
             return !state.batch.isOpen || turn->stage == run::Stage::LookAll
                    || (turn->stage == run::Stage::WaitBack && turn->batchNode == node);

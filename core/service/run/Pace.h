@@ -14,7 +14,7 @@ namespace quorate::service {
 
 /// Whether the step that has asked for fresh responses needs one from this node.
 [[nodiscard]] bool needsFreshPoll(const procedure::Plan& made, const run::RunState& state,
-                                  const NodeId& node);
+                                  const NodeId& node, TimePoint askedAt = {});
 
 /// The pause before a run asks about its operation again; at most `usual`.
 [[nodiscard]] Millis pauseBeforeFollowing(const procedure::Plan& plan, const run::RunState& state,

@@ -45,7 +45,7 @@ void RunPolls::pollNow()
         if (const NodePoll& poll = m_polls[index];
             poll.askedAt
             && ((sharesPoll && *poll.askedAt >= m_run.state.stageSince)
-                || !needsFreshPoll(m_run.plan, m_run.state, poll.record.id))) {
+                || !needsFreshPoll(m_run.plan, m_run.state, poll.record.id, *poll.askedAt))) {
             continue;
         }
         m_polls[index].isAwaited = true;

@@ -133,10 +133,10 @@ CONFIG
   run_kubeadm 1 init --config /var/tmp/kubeadm.yaml --upload-certs
 }
 
-setup_kubeadm() { # [prefix of the node names]
-  local node_prefix=${1:-host} planes=3 key join i
-  ((hosts != 2)) || die "kubeadm needs one host, or at least three"
+setup_kubeadm() { # [prefix of the node names [control planes]]
+  local node_prefix=${1:-host} planes=${2:-3} key join i
   ((hosts > 1)) || planes=1
+  ((hosts >= planes)) || die "kubeadm needs a host for each of its $planes control planes"
   verb_build-kubeadm
   remember load_hosts "$planes"
   start_api_balancer
@@ -147,7 +147,7 @@ setup_kubeadm() { # [prefix of the node names]
   for i in $(seq 2 "$planes"); do
     run_kubeadm "$i" "${join[@]:1}" --control-plane --certificate-key "$key" --apiserver-advertise-address "$(host_address "$i")"
   done
-  for i in $(seq 4 "$hosts"); do run_kubeadm "$i" "${join[@]:1}"; done
+  for i in $(seq $((planes + 1)) "$hosts"); do run_kubeadm "$i" "${join[@]:1}"; done
   await 180 "the nodes" admin_kubectl wait --for condition=Ready node --all
   {
     admin_kubectl taint node -l node-role.kubernetes.io/control-plane node-role.kubernetes.io/control-plane-

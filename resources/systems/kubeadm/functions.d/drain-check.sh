@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Judging the drain of $node_name from the files in $listing, with all nodes of $batch out.
+# Judging the drain of $node_name from the files in $listing, with all nodes of $batch_nodes out.
 # shellcheck shell=sh disable=SC2154,SC2015,SC2016,SC2030,SC2031,SC2034,SC2086 # as in functions.sh
 
 # Sets $selects to an awk function. It tells whether the labels meet every term of a selector.
@@ -114,9 +114,9 @@ drain_findings() {
   ' - "$listing/budgets"
 }
 
-# Sets $findings for the nodes in $batch, or else for this one.
+# Sets $findings for the nodes in $batch_nodes, or else for this one.
 find_drain_obstacles() {
-  out=${batch:-$node_name}
+  out=${batch_nodes:-$node_name}
   set --
   for q_node in $out; do
     [ -e "$listing/pods.$q_node" ] || fail_unknown "Kubernetes does not list the node $q_node."
@@ -175,7 +175,7 @@ try_evictions() (
 )
 
 check_drain() (
-  case ${batch-} in *' '*) ;; *) batch='' ;; esac
+  case ${batch_nodes-} in *' '*) ;; *) batch_nodes='' ;; esac
   use_listing list_workloads
   find_drain_obstacles
   mark_stuck_pods

@@ -59,7 +59,7 @@ way_to_drain() (
 )
 
 why_not_drained() (
-  batch='' lifted_budgets=''
+  batch_nodes='' lifted_budgets=''
   use_listing list_workloads
   find_drain_obstacles
   say_findings present 'These pods remain: %s.'

@@ -77,7 +77,7 @@ pod_lines() {
 # then has what is free on it, and a pod's ends with the cpu and memory that it requests.
 list_workloads() {
   set --
-  [ -n "${check_round-}${batch-}" ] || set -- --field-selector "spec.nodeName=$node_name"
+  [ -n "${check_round-}${batch_nodes-}" ] || set -- --field-selector "spec.nodeName=$node_name"
   node_and_budget_lines nodes,poddisruptionbudgets >lines && pod_lines "$@" >>lines || return
   awk '
     function amount(text,  unit) {
