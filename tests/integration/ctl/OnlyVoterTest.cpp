@@ -24,7 +24,7 @@ poll:
   answers: {up: {run: 'test ! -e "$HOST/../a/down"'}}
   jq: |
     ($settings.kind == "plane") as $plane
-    | {ready: .up.ok, version: "1.0", roles: [select($plane and .up.ok) | "API"],
+    | {ready: .up.ok, version: "1.0", member: $node, roles: [select($plane and .up.ok) | "API"],
        serving: (if $plane then .up.ok else null end)}
 preflight: {starts-at-boot: ~, mounts: ~, packages: ~, space: ~, noexec: ~, tools: ~}
 actions:
