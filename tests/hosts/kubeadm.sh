@@ -338,7 +338,7 @@ case_single() {
   start_kubernetes 1
   kubectl patch poddisruptionbudget web -p '{"spec": {"minAvailable": 1}}'
   lab put 1 /var/tmp "$(update_of tool 1)"
-  on 1 'cp /etc/apt/sources.list /etc/apt/sources.list.d/kubernetes.list; dpkg -i /var/tmp/tool_1.deb'
+  on 1 'cp /etc/apt/sources.list /etc/apt/sources.list.d/kubernetes.list; dpkg -i /var/tmp/tool_1.deb; touch /run/reboot-required'
   lab repository "$(update_of tool 2)"
   boot=$(boot_of 1) pods=$(web_pods)
   refused warnings-not-accepted patch --yes

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # How the definition kubeadm judges and drains nodes, against a real API server and scheduler.
 # Usage: kubeadm-drain.sh LIBRARY-FOLDER [NAME…]
-# shellcheck disable=SC2034,SC2016,SC2154 # the definition reads the variables, and discovery sets some
+# shellcheck disable=SC2015,SC2016,SC2034,SC2154,SC2317 # the definition reads the variables, and discovery sets some
 # shellcheck source=tests/library/harness.sh
 . "${0%/*}/harness.sh"
 # shellcheck source=tests/library/kubeadm-host.sh
@@ -145,6 +145,18 @@ test_budgets_that_block() {
   refuses 'pods remain: .*default/storage\. .*default/instance-manager-1 allows no' drain_for_work
   equal "$(cordon_of worker-1)" ''
   kubectl delete pod,pdb --all
+}
+
+# Rook lets one of its pinned pods go, and then replaces the budget.
+test_budget_of_rook() {
+  node_name=worker-1
+  for name in a b; do add_pod "$name" osd ReplicaSet 'nodeSelector: {kubernetes.io/hostname: worker-1}'; done
+  add_budget rook-ceph-osd '{matchLabels: {app: osd}}' 1
+  refuses 'needs its pods to move' check_drain
+  lifted_budgets=$(sed -n 's/.*id: lifted-budgets.*default: "\(.*\)"}/\1/p' "$tests/../resources/systems/kubeadm/system.yaml")
+  refuses 'owners lift these budgets: default/rook-ceph-osd' check_drain
+  succeeds need_check check_drain
+  delete_workloads
 }
 
 test_pod_that_is_stuck() {

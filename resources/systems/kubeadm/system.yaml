@@ -13,7 +13,7 @@ settings:
   - {id: local-data-too, title: Drain pods with emptyDir data too (true or false), default: "false"}
   - {id: unmanaged-too, title: Drain pods that nothing recreates too (true or false), default: "false"}
   - {id: drain-seconds, title: Timeout of a drain in seconds, default: "540"}
-  - {id: lifted-budgets, title: Disruption budgets that their owners lift during a drain (patterns for NAMESPACE/NAME), default: "*/instance-manager-*"}
+  - {id: lifted-budgets, title: Disruption budgets that their owners lift during a drain (patterns for NAMESPACE/NAME), default: "*/instance-manager-* */rook-ceph-osd*"}
   - {id: patches, title: Folder with kubeadm's patches, default: ""}
   - {id: ignore-preflight-errors, title: Checks of kubeadm to ignore, default: ""}
   - {id: skip-phases, title: Phases of kubeadm's upgrade to skip, default: ""}

@@ -105,7 +105,7 @@ drain_findings() {
         guarded++; own_guarded += is_own[id]; homeless += stranded[id] != ""
       }
       if (!own_guarded || guarded <= $4) next
-      if (is_lifted(name)) print $4 ? "tight" : "lifted", name
+      if (is_lifted(name)) print "lifted", name
       else if (!$4 && !(has_begun && $7 > $6)) print "budget", name, "allows no disruption"
       else if (homeless && homeless >= $4) print "budget", name, "needs its pods to move, but no other node takes them"
       else print "tight", name
