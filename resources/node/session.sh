@@ -273,14 +273,14 @@ q_is_recent() {
     [ "${q_age#-}" -lt "$q_output_seconds" ]
 } 2>/dev/null
 
-# ID BYTES. Prints "none", or "same-boot|rebooted alive|gone RESULT [full]" and the end of the output.
+# ID BYTES [SECONDS]. Prints "none", or "same-boot|rebooted alive|gone RESULT [full]" and the end of the output.
 q_status() {
   q_job=$QUORATE_DIR/jobs/$1
   if [ ! -L "$q_job/claim" ]; then
     echo none
     return
   fi
-  q_wait_seconds=0.4 # polls share the connection, and wait meanwhile
+  q_wait_seconds=${3:-0.4} # polls share the connection, and wait meanwhile
   flock -s -w "$q_wait_seconds" 6 2>/dev/null 6<"$q_job"
   # The process is checked first: if it is gone, then its result cannot appear afterwards.
   if q_is_alive "$q_job"; then q_state=alive; else q_state=gone; fi

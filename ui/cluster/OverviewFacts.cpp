@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/OverviewFacts.h"
 
+#include "core/domain/ClusterSize.h"
 #include "core/domain/HostNotes.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/product/UpdateBoard.h"
@@ -214,13 +215,29 @@ int rank(Tone tone)
     return 4;
 }
 
+/// A ring has room only for the voters of a large cluster, and not for many of those.
+std::vector<NodeRecord> nodesOfRing(const service::ClusterStatus& status)
+{
+    if (!isLargeCluster(status.snapshot->nodes.size())) {
+        return status.snapshot->nodes;
+    }
+    std::vector<NodeRecord> voters;
+    for (const quorum::VoterVerdict& verdict : status.assessment.verdicts) {
+        if (kindOf(status.assessment.kinds, verdict.node).isVoter) {
+            const NodeRecord* record = status.snapshot->node(verdict.node);
+            voters.push_back(record != nullptr ? *record : NodeRecord{.id = verdict.node});
+        }
+    }
+    return isLargeCluster(voters.size()) ? std::vector<NodeRecord>() : voters;
+}
+
 } // namespace
 
 RingData ringOf(const service::ClusterStatus& status, const QString& selectedId)
 {
     RingData data;
     data.selectedId = selectedId;
-    const auto& nodes = status.snapshot->nodes;
+    const std::vector<NodeRecord> nodes = nodesOfRing(status);
     std::vector<bool> isMember;
     for (const NodeRecord& record : nodes) {
         const quorum::Standing standing =

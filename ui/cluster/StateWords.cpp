@@ -88,7 +88,8 @@ bool reportsPeers(const ClusterSnapshot& snapshot)
                   };
                   return record.last
                          && (std::ranges::any_of(record.last->cluster.members, isKnown)
-                             || std::ranges::any_of(snapshot.nodes, isTested));
+                             || (!record.last->self.service.peers.empty()
+                                 && std::ranges::any_of(snapshot.nodes, isTested)));
               });
 }
 

@@ -3,6 +3,7 @@
 #include "tests/ui/window/WindowFixture.h"
 
 #include "tests/fixtures/ManyWorkers.h"
+#include "ui/cluster/OverviewFacts.h"
 #include "ui/common/chart/LaneChart.h"
 #include "ui/common/table/TableView.h"
 #include "ui/upgrade/PlanFacts.h"
@@ -82,6 +83,12 @@ TEST_F(ManyNodesPage, ASmallClusterKeepsARowForEachPhase)
     openRun();
     EXPECT_EQ(shownNodes().size(), 6);
     EXPECT_TRUE(find<QLabel>("runCounts")->isHidden());
+}
+
+TEST(ManyNodesOverview, TheRingHasOnlyTheVoters)
+{
+    EXPECT_EQ(ringOf(fixtures::manyWorkers(300), {}).nodes.size(), 3U);
+    EXPECT_EQ(ringOf(fixtures::manyWorkers(4), {}).nodes.size(), 7U);
 }
 
 TEST(ManyNodesChecks, PassesShareARowAndEachFailureKeepsItsOwn)

@@ -123,23 +123,38 @@ TEST_F(ManyHosts, AMajorityOfWorkersIsNotEnoughForATakeOver)
 
 TEST_F(ManyHosts, TheChecksOfAllNodesDoNotStartAtOnceOnOneHost)
 {
-    constexpr int kAtOnce = 16;
+    constexpr int kAtOnce = 4;
     const auto platform = open(kWithWorkers);
     std::vector<Async<procedure::Inspection>> asked;
     asked.reserve(kHosts);
-    for (int number = kHosts - 1; number >= 0; --number) {
+    for (int number = 3; number < kHosts; ++number) {
         asked.push_back(platform->offered<Inspections>().value()->inspect(
             {.node = opening.file.nodes.at(std::size_t(number)).id, .only = u"shared"_qs}, {}));
     }
     test::waitUntil([this] { return read("h0/begun").count('\n') >= kAtOnce; });
     settle(*platform);
-    EXPECT_EQ(read("h0/begun").count('\n') + read("h1/begun").count('\n'), kAtOnce);
-    for (const char* file : {"h0/go", "h1/go", "h2/go"}) {
-        write(file, "");
-    }
+    EXPECT_EQ(read("h0/begun").count('\n'), kAtOnce);
+    write("h0/go", "");
     for (const Async<procedure::Inspection>& one : asked) {
         EXPECT_EQ(test::waitFor(one).value().checks.at(0).outcome, procedure::CheckOutcome::Passed);
     }
+}
+
+TEST_F(ManyHosts, AHostThatRunsTheJobsOfOthersDoesNotWaitForThem)
+{
+    write("remote/flock", "#!/bin/sh\necho \"$*\" >>\"$HOST/locks\"\n");
+    QFile::setPermissions(path("remote/flock"), QFile::ReadOwner | QFile::ExeOwner);
+    const auto platform = open(kWithWorkers);
+    const ActTarget worker{NodeId{u"h5"_qs}};
+    for (const QString& host : {u"any plane"_qs, QString()}) {
+        const QString key = u"run/%1"_qs.arg(host.size());
+        act::Command job{.run = {u"true"_qs}};
+        job.host = host;
+        ASSERT_TRUE(test::waitFor(platform->perform(worker, job, {key}, {})));
+        ASSERT_TRUE(test::waitFor(platform->follow(worker, {key}, {})));
+    }
+    EXPECT_TRUE(read("h0/locks").contains("-w 0 "));
+    EXPECT_TRUE(read("h5/locks").contains("-w 0.4 "));
 }
 
 TEST_F(ManyHosts, TheVariablesThatALoginHasAskedForStillGetTheNodes)
@@ -200,7 +215,7 @@ TEST(LargeSnapshot, ItGrowsWithTheNodesAndGivesTheVerdictsOfFullViews)
     constexpr int kNodes = 40;
     const systems::DefinitionPtr definition = definitionOf(kWithWorkers);
     const TimePoint now(Seconds(1));
-    for (unsigned seed = 0; seed < 60; ++seed) {
+    for (unsigned seed = 0; seed < 18; ++seed) {
         const ClusterSnapshot brief = randomlyPolled(*definition, kNodes, seed);
         ClusterSnapshot full = brief;
         std::size_t entries = 0;

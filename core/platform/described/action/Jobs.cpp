@@ -4,6 +4,7 @@
 #include "core/base/HostOutput.h"
 #include "core/base/ShellQuote.h"
 #include "core/domain/BackupPackage.h"
+#include "core/domain/ClusterSize.h"
 #include "core/platform/described/action/Download.h"
 #include "core/platform/described/action/HostBackups.h"
 #include "core/platform/described/host/Secrets.h"
@@ -219,8 +220,10 @@ Async<OperationId> Jobs::launch(const NodeId& node, const act::Command& command,
 Async<OperationStatus> Jobs::status(const NodeId& node, const act::Command& command,
                                     const QString& key)
 {
-    const QByteArray script =
-        "q_status " + shellQuote(plainName(key)) + ' ' + QByteArray::number(kOutputKeptBytes);
+    // One host may run the jobs of a whole batch, and their waits would add up before its polls.
+    const bool isShared = !command.host.isEmpty() && isLargeCluster(m_hosts.file().nodes.size());
+    const QByteArray script = "q_status " + shellQuote(plainName(key)) + ' '
+                              + QByteArray::number(kOutputKeptBytes) + (isShared ? " 0" : "");
     // After a restart of Quorate, the job's secrets have to be loaded before they can be masked.
     const auto asked = andThen(exportsFor(command), [this, node, script](const QByteArray&) {
         return m_hosts.run(node, script);

@@ -300,9 +300,12 @@ Async<Inspection> Inspector::runDueChecks(const procedure::InspectionRequest& re
             check.severity == Severity::Error ? CheckOutcome::Unknown : CheckOutcome::NotVerified));
     }
     for (const auto& [host, checks] : scripts) {
+        const auto ask = [this, on = host, node, own = checks, variables = due.variables, stop] {
+            return inspectInShell(m_hosts, on, node, own, variables, stop);
+        };
+        Throttle& guests = m_guests.try_emplace(host, kGuestsAtOnceMax).first->second;
         parts.push_back(orUninspected(
-            m_hosts, node, inspectInShell(m_hosts, host, node, checks, due.variables, stop),
-            withoutSsh));
+            m_hosts, node, host == node ? ask() : guests.run<Inspection>(ask), withoutSsh));
     }
     if (due.readsCertificates) {
         parts.push_back(andThen(sitesOnDisk(m_hosts, node, stop),

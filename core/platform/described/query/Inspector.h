@@ -27,11 +27,15 @@ private:
     [[nodiscard]] Async<procedure::Inspection>
     runDueChecks(const procedure::InspectionRequest& request, const std::stop_token& stop);
 
-    /// The checks of all nodes may run on one host, such as a control plane.
+    /// Each node's checks may ask the service, or the other nodes.
     static constexpr std::size_t kInspectionsAtOnceMax = 16;
+    /// On a host that runs the checks of other nodes, such as a control plane. Each that is pending
+    /// holds up that host's polls for half a second.
+    static constexpr std::size_t kGuestsAtOnceMax = 4;
 
     Hosts& m_hosts;
     Throttle m_throttle{kInspectionsAtOnceMax};
+    std::map<NodeId, Throttle> m_guests;
 };
 
 } // namespace quorate::platform::described
