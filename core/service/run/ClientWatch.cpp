@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/ClientWatch.h"
 
-#include "core/run/Queries.h"
-
 #include "core/platform/feature/ClientProbes.h"
+#include "core/run/Queries.h"
 
 #include <QPointer>
 
