@@ -133,22 +133,22 @@ constexpr Wording kWordings[] = {
 /// Empty unless another node of the batch is out, or has stopped too.
 Text restOfBatchText(const RunState& state)
 {
-    QStringList stopped;
+    std::vector<NodeId> stopped;
     for (const Turn& other : state.batch.others) {
         if (other.phase == RunPhase::Paused) {
-            stopped.append(other.batchNode.value);
+            stopped.push_back(other.batchNode);
         }
     }
     const std::vector<NodeId> out = nodesHeldInTurns(state);
-    if (stopped.isEmpty() && std::ranges::count(out, state.nodeOut) == std::ssize(out)) {
+    if (stopped.empty() && std::ranges::count(out, state.nodeOut) == std::ssize(out)) {
         return {};
     }
     TextList parts;
-    if (!stopped.isEmpty()) {
-        parts.append(Text::tr("The run has also stopped on %1").arg(Text::list(stopped)));
+    if (!stopped.empty()) {
+        parts.append(Text::tr("The run has also stopped on %1").arg(listOfNodes(stopped)));
     }
     if (!out.empty()) {
-        parts.append(Text::tr("Out of service for this run: %1").arg(detail::listOfNodes(out)));
+        parts.append(Text::tr("Out of service for this run: %1").arg(listOfNodes(out)));
     }
     return Text::join(parts, ". ");
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Workers in batches: how they are planned, and what a run does with them under faults.
 #include "core/procedure/Batches.h"
+#include "core/procedure/plan/PlanSummary.h"
 #include "core/procedure/plan/RecordedPlan.h"
 #include "core/run/Queries.h"
 #include "tests/sim/SimRuns.h"
@@ -136,6 +137,8 @@ TEST_F(BatchPlanning, APercentageRoundsDownToAtLeastOne)
 {
     EXPECT_THAT(sizes("5"), ElementsAre(5, 5));
     EXPECT_THAT(sizes("40%"), ElementsAre(4, 4, 3));
+    EXPECT_THAT(procedure::summarise(planned("40%").value(), {}).order.english().toStdString(),
+                HasSubstr("Up to 4 nodes are out at once, in 3 batches"));
     EXPECT_THAT(sizes("1%"), ElementsAre());
     EXPECT_EQ(planned("1%").value().steps, planned("1").value().steps);
     for (const char* wrong : {"", "0", "0%", "101%", "-2", "2.5", "five", "%", "5;x"}) {

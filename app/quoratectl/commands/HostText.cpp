@@ -21,7 +21,6 @@ QString sourceWord(HostSetting::Source source)
     return QStringLiteral("default");
 }
 
-/// A setting that is the same on every host has one row.
 /// One entry for each host, but hosts with the same value share one if they are many or all.
 std::vector<std::pair<HostSetting, QStringList>>
 hostsBySetting(const std::vector<std::vector<HostSetting>>& hosts,
@@ -42,6 +41,7 @@ hostsBySetting(const std::vector<std::vector<HostSetting>>& hosts,
     return entries;
 }
 
+/// A setting that is the same on every host has one row.
 std::vector<TextList> settingRows(const systems::Definition& definition, const ClusterFile& file,
                                   const std::vector<service::HostReport>& reports,
                                   DefaultSettings defaults)

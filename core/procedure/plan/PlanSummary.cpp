@@ -3,6 +3,7 @@
 
 #include "core/base/TimeWords.h"
 #include "core/domain/ClusterSize.h"
+#include "core/procedure/Batches.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/StepEffects.h"
@@ -75,6 +76,18 @@ Text titleWithVersions(const Plan& plan, const Text& action)
                : Text::tr("%1 from version %2 to %3").arg(action, Text::list(sources), target);
 }
 
+Text batchesOfPlan(const Plan& plan)
+{
+    const std::vector<BatchSpan> batches = batchesOf(plan);
+    if (batches.empty()) {
+        return {};
+    }
+    const auto sizeOfBatch = [](const BatchSpan& batch) { return batch.nodes.size(); };
+    return Text::tr("Up to %1 nodes are out at once, in %n batches",
+                    "Up to %1 nodes are out at once, in %n batch", batches.size())
+        .arg(sizeOfBatch(std::ranges::max(batches, {}, sizeOfBatch)));
+}
+
 Text orderOfPlan(const Plan& plan, const std::optional<NodeId>& leader)
 {
     const AvailabilityRule* owner = ownerRule(plan.cluster.rules);
@@ -87,7 +100,7 @@ Text orderOfPlan(const Plan& plan, const std::optional<NodeId>& leader)
     }
     const bool skipsLeader =
         leader && !nodes.contains(named) && hasEffect(plan, &StepEffects::takesAway);
-    return Text::sentences({nodeSequence(nodes),
+    return Text::sentences({nodeSequence(nodes), batchesOfPlan(plan),
                             skipsLeader ? Text::tr("%1 is left out").arg(named) : Text(),
                             (plan.estimates.empty() ? Text::tr("About %1")
                                                     : Text::tr("About %1, based on earlier runs"))

@@ -475,7 +475,7 @@ Text listOfNodes(const std::vector<NodeId>& nodes)
 {
     QStringList names;
     std::ranges::transform(nodes, std::back_inserter(names), &NodeId::value);
-    return Text::list(names);
+    return nodeList(names);
 }
 
 QString placeOf(const Plan& plan, const PlanStep& step)
