@@ -378,7 +378,7 @@ planned_batches() { # size
 
 case_batches() {
   local holds
-  planes=1
+  planes=1 best_status=1
   start_kubernetes 4 host 1
   holds=$(held_packages)
 

@@ -265,7 +265,9 @@ ctl_kill() {
   exits 137 reap_driver
 }
 
-is_healthy() { ctl_json status | jq -e '[.nodes[].state] | unique == ["ready"]'; }
+# One control plane with workers survives no failure, so its status is 1 at best.
+best_status=0
+is_healthy() { { ctl_json status || (($? == best_status)); } | jq -e '[.nodes[].state] | unique == ["ready"]'; }
 is_unhealthy() {
   local status=0
   ctl_json status >"$folder/status.json" || status=$?
