@@ -52,7 +52,7 @@ protected:
         process.start(Ctl::program(), QStringList{u"--home"_qs, hosts.path("home")}
                                           + QString::fromUtf8(line).split(u' ').replaceInStrings(
                                               u"~"_qs, hosts.path("local")));
-        const auto ended = process.waitForEnd();
+        const auto ended = process.waitForEnd(Seconds(120)); // a failing step is tried three times
         std::string said = process.output().toStdString() + process.errors().toStdString();
         EXPECT_EQ(ended, exitCode) << line.toStdString() << '\n' << said;
         return said;
