@@ -299,6 +299,7 @@ test_webhook_that_refuses_mirror_pods() {
 # As kubespray sets a cluster up without a balancer. This host is the second control plane there.
 test_endpoint_that_is_the_first_control_plane() {
   occasions=reboot check='need_check check_endpoint' first=https://192.0.2.11:6443
+  kubectl -n kube-system delete configmap kube-proxy --ignore-not-found
   as_kubespray() { sed -i "s|server: .*|server: $first|" /etc/kubernetes/admin.conf; }
   as_kubespray
   succeeds eval "$check"
@@ -311,7 +312,6 @@ test_endpoint_that_is_the_first_control_plane() {
   blocks_after 'as_kubespray; occasions=upgrade-control-plane' 'address of plane-2 alone'
   blocks_after 'occasions=reboot; sed -i "s|server: .*|server: $first|" /etc/kubernetes/scheduler.conf' 'scheduler of plane-1 uses only plane-2'
   refuses 'kubelet of worker-1 uses only plane-2' eval 'kind=worker node_name=worker-1 kubelet_server=$first; check_endpoint'
-  kubectl -n kube-system delete configmap kube-proxy --ignore-not-found
   for entry in "kube-proxy kubeconfig.conf=    server: $first" 'kubernetes-services-endpoint KUBERNETES_SERVICE_HOST=192.0.2.11'; do
     kubectl -n kube-system create configmap "${entry%% *}" --from-literal "${entry#* }"
     refuses "kube-system/${entry%% *} uses only plane-2" check_endpoint
