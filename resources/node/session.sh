@@ -223,21 +223,33 @@ q_login_environment() { # what a job would not inherit through systemd
   env | grep -iE '^((https?|ftp|all|no)_proxy|USER|LOGNAME)=' | sed "s/'/'\\\\''/g; s/.*/export '&'/"
 }
 
-q_start() { # ID JOB.SH VARIABLES RUN CHECK ENVIRONMENT
+# [NODE]. Prints the folder of a job that is in the way. A host runs one job of its own, or else one for each other
+# node, such as the drains of a batch.
+q_running_job() {
+  # shellcheck disable=SC2231 # it is a pattern
+  for q_link in "$QUORATE_DIR"/jobs/current "$QUORATE_DIR"/jobs/current.${1:-*}; do
+    q_other=$(readlink "$q_link") || continue
+    if q_is_alive "$q_other" && q_read_result "$q_other" && [ "$q_result" = - ]; then
+      printf '%s\n' "$q_other"
+      return
+    fi
+    [ "${q_link##*/}" = current ] || rm -f "$q_link"
+  done
+  return 1
+}
+
+q_start() { # ID JOB.SH VARIABLES RUN CHECK ENVIRONMENT [NODE]; NODE is another one, for which the job is done
   q_job=$QUORATE_DIR/jobs/$1
   [ ! -L "$q_job/claim" ] || return 0
-  if q_other=$(readlink "$QUORATE_DIR/jobs/current") && q_is_alive "$q_other"; then
-    q_read_result "$q_other"
-    if [ "$q_result" = - ]; then
-      printf 'busy %s\n' "$q_other"
-      return 1
-    fi
+  if q_other=$(q_running_job "${7-}"); then
+    printf 'busy %s\n' "$q_other"
+    return 1
   fi
   if ! q_said=$({
     mkdir -p "$QUORATE_DIR" && umask 077 && mkdir -p "$q_job" "$QUORATE_DIR/backups" &&
       q_put "$q_job/job.sh" "$2" && q_put "$q_job/variables.sh" "$3" && q_put "$q_job/run.sh" "$4" &&
       q_put "$q_job/check.sh" "$5" && : >>"$q_job/output" && : >>"$q_job/result" &&
-      ln -sfn "$q_job" "$QUORATE_DIR/jobs/current" &&
+      ln -sfn "$q_job" "$QUORATE_DIR/jobs/current${7:+.$7}" &&
       { [ -z "$6" ] || [ -p "$q_job/environment" ] || mkfifo "$q_job/environment"; }
   } 2>&1); then
     if q_is_full; then printf 'full %s\n' "$QUORATE_DIR"; else printf 'unwritable %s\n' "$q_said"; fi

@@ -127,7 +127,8 @@ public:
         }
         m_hosts.discoverer().outdate();
         if (action->command.isJob) {
-            return m_jobs.start(action->node, action->command, key.value, std::move(stop));
+            return m_jobs.start(action->node, target.node.value_or(action->node), action->command,
+                                key.value, std::move(stop));
         }
         m_direct.start(action->node, action->command, key.value);
         return ready<OperationId>(OperationId{key.value});

@@ -140,6 +140,30 @@ TEST_F(ManyHosts, TheChecksOfAllNodesDoNotStartAtOnceOnOneHost)
     }
 }
 
+TEST_F(ManyHosts, OneHostRunsAJobForEachWorkerOfABatchButNoneOfItsOwnMeanwhile)
+{
+    const auto platform = open(kWithWorkers);
+    act::Command drain{.run = {u"until [ -e \"$QUORATE_DIR/../go\" ]; do sleep 0.1; done"_qs}};
+    drain.host = u"any plane"_qs;
+    const auto start = [&](const char* node, const char* key) {
+        const auto started = test::waitFor(
+            platform->perform({NodeId{test::text(node)}}, drain, {test::text(key)}, {}));
+        return started ? u"started"_qs : started.error().code;
+    };
+    EXPECT_EQ(start("h5", "run/1"), u"started"_qs);
+    EXPECT_EQ(start("h6", "run/2"), u"started"_qs);
+    EXPECT_EQ(start("h5", "run/3"), u"busy"_qs);
+    EXPECT_EQ(start("h0", "run/4"), u"busy"_qs);
+    write("h0/go", "");
+    EXPECT_EQ(follow(*platform, u"run/1"_qs).state, OperationStatus::State::Succeeded);
+    EXPECT_EQ(follow(*platform, u"run/2"_qs).state, OperationStatus::State::Succeeded);
+    QFile::remove(path("h0/go"));
+    EXPECT_EQ(start("h0", "run/4"), u"started"_qs);
+    EXPECT_EQ(start("h7", "run/5"), u"busy"_qs);
+    write("h0/go", "");
+    EXPECT_EQ(follow(*platform, u"run/4"_qs).state, OperationStatus::State::Succeeded);
+}
+
 TEST_F(ManyHosts, AHostThatRunsTheJobsOfOthersDoesNotWaitForThem)
 {
     write("remote/flock", "#!/bin/sh\necho \"$*\" >>\"$HOST/locks\"\n");

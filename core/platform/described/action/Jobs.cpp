@@ -168,16 +168,18 @@ Async<QByteArray> Jobs::exportsFor(const act::Command& command)
                                         command.host.isEmpty());
 }
 
-Async<OperationId> Jobs::start(const NodeId& node, const act::Command& command, const QString& key,
+Async<OperationId> Jobs::start(const NodeId& node, const NodeId& target,
+                               const act::Command& command, const QString& key,
                                std::stop_token stop)
 {
     return andThen(exportsFor(command),
                    [=, this, stop = std::move(stop)](const QByteArray& exports) {
-                       return launch(node, command, key, exports, stop);
+                       return launch(node, target, command, key, exports, stop);
                    });
 }
 
-Async<OperationId> Jobs::launch(const NodeId& node, const act::Command& command, const QString& key,
+Async<OperationId> Jobs::launch(const NodeId& node, const NodeId& target,
+                                const act::Command& command, const QString& key,
                                 const QByteArray& exports, std::stop_token stop)
 {
     // The lease is kept on the nodes only. A stopped run may hold it while a backup is made or
@@ -195,7 +197,8 @@ Async<OperationId> Jobs::launch(const NodeId& node, const act::Command& command,
         m_leases.fenceCommand(key) + " && " + guard + " && q_start " + shellQuote(plainName(key))
         + ' ' + shellQuote(nodeScript("job.sh")) + ' '
         + shellQuote(variablesScript(node, command, key)) + ' ' + shellQuote(command.run.text) + ' '
-        + shellQuote(reboots ? QString() : command.check.text) + ' ' + environment;
+        + shellQuote(reboots ? QString() : command.check.text) + ' ' + environment + ' '
+        + shellQuote(target == node ? QString() : plainName(target.value));
     const Logged logged{.as = QStringLiteral("start job %1: %2 (check: %3)")
                                   .arg(key, systems::unlinked(command.run.text).first,
                                        systems::unlinked(command.check.text).first),

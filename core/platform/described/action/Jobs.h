@@ -29,17 +29,19 @@ public:
         , m_leases(leases)
     {}
 
-    [[nodiscard]] Async<OperationId> start(const NodeId& node, const act::Command& command,
-                                           const QString& key, std::stop_token stop);
+    /// `node` runs the job, and `target` is the node that it is done for.
+    [[nodiscard]] Async<OperationId> start(const NodeId& node, const NodeId& target,
+                                           const act::Command& command, const QString& key,
+                                           std::stop_token stop);
     /// A backup counts as running until it is downloaded.
     [[nodiscard]] Async<OperationStatus> status(const NodeId& node, const act::Command& command,
                                                 const QString& key);
 
 private:
     [[nodiscard]] Async<QByteArray> exportsFor(const act::Command& command);
-    [[nodiscard]] Async<OperationId> launch(const NodeId& node, const act::Command& command,
-                                            const QString& key, const QByteArray& exports,
-                                            std::stop_token stop);
+    [[nodiscard]] Async<OperationId> launch(const NodeId& node, const NodeId& target,
+                                            const act::Command& command, const QString& key,
+                                            const QByteArray& exports, std::stop_token stop);
     [[nodiscard]] OperationStatus withDownload(OperationStatus status, const NodeId& node,
                                                const act::Command& command, const QString& key);
 
