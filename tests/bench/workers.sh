@@ -23,19 +23,29 @@ ctl() { # name arguments…
   prlimit --nofile="$usual_open_files": "$programs/quoratectl" --home "$work/home" "$@" >"$log" 2>&1 </dev/null
 }
 
-# The servers have started before the group existed, and count from now on.
+# Makes a control group for the API server, and one for the shells of each control plane.
 group_control_plane() {
   CONTROL_PLANE_CGROUP=$(findmnt -nf -t cgroup2 -o TARGET)$(sed -n 's/^0:://p' /proc/self/cgroup)/${work##*/}
   export CONTROL_PLANE_CGROUP
-  mkdir "$CONTROL_PLANE_CGROUP"
-  for pid in $(pidof kube-apiserver); do echo "$pid" >"$CONTROL_PLANE_CGROUP/cgroup.procs"; done
+  for name in api plane-1 plane-2 plane-3; do mkdir -p "$CONTROL_PLANE_CGROUP/$name"; done
+  for pid in $(pidof kube-apiserver); do echo "$pid" >"$CONTROL_PLANE_CGROUP/api/cgroup.procs"; done
 }
 
-processor_milliseconds() { awk '$1 == "usage_usec" { printf "%d\n", $2 / 1000 }' "$CONTROL_PLANE_CGROUP/cpu.stat"; }
+processor_times() { (cd "$CONTROL_PLANE_CGROUP" && grep usage_usec ./*/cpu.stat); }
+
+# Prints the milliseconds that the API server and the busiest control plane have used since those times.
+processor_time_since() { # times
+  { echo "$1" && processor_times; } | awk '
+    !($1 in before) { before[$1] = $2; next }
+    { used = $2 - before[$1] }
+    /api/ { api = used; next }
+    used > busiest { busiest = used }
+    END { printf "%d\n", (api + busiest) / 1000 }'
+}
 
 clean_up() {
   echo 1 >"$CONTROL_PLANE_CGROUP/cgroup.kill"
-  await rmdir "$CONTROL_PLANE_CGROUP"
+  await find "$CONTROL_PLANE_CGROUP" -depth -type d -delete
   rm -rf "$work"
 }
 
@@ -53,17 +63,17 @@ upgrade() { ctl upgrade upgrade --to "$version" --param 'stabilisation=1 s' --ac
 
 # Times an upgrade until its first step, and then removes it. Sets $plan_ms and $plan_processor_ms.
 measure_planning() {
-  began=$(milliseconds) used=$(processor_milliseconds)
+  began=$(milliseconds) used=$(processor_times)
   : >"$work/upgrade.log"
-  upgrade &
+  upgrade 2>/dev/null &
   until grep -q '^1/[0-9]* ' "$work/upgrade.log"; do
     kill -0 $! 2>/dev/null || fail "$(tail "$work/upgrade.log")"
     sleep 0.1
   done
-  plan_ms=$(($(milliseconds) - began)) plan_processor_ms=$(($(processor_milliseconds) - used))
+  plan_ms=$(($(milliseconds) - began)) plan_processor_ms=$(processor_time_since "$used")
   # shellcheck disable=SC2046 # the only child
   kill -s KILL $(cat "/proc/$!/task/$!/children")
-  wait $! || true
+  wait $! 2>/dev/null || true
   sleep 3 # the hosts' shells finish the requests that they have
   rm -rf "$STAND_IN_HOSTS"/*/state/* "$STAND_IN_HOSTS"/*/lease/*
 }
@@ -80,7 +90,7 @@ bench_planning() {
   measure_planning
   row "Planning and checks for $workers workers, against $few" "$plan_ms ms" "$few_ms ms" \
     "$(awk "BEGIN { printf \"%.2f\", $plan_ms / $few_ms }")" "≤ $ratio_max ×" "$(verdict "$plan_ms" -le $((ratio_max * few_ms)))"
-  row "The same: processor time on the control planes" "$plan_processor_ms ms" '' '' "≤ $processor_seconds_max s" \
+  row "The same: processor time on the busiest control plane" "$plan_processor_ms ms" '' '' "≤ $processor_seconds_max s" \
     "$(verdict "$plan_processor_ms" -le $((processor_seconds_max * 1000)))"
 }
 
