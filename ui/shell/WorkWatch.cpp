@@ -47,8 +47,9 @@ std::vector<service::RunSummaryPtr> ownRuns(const service::RunService& runs,
 QStringList nodesOut(const service::RunService& runs)
 {
     QStringList names;
-    for (const auto& view : ownRuns(runs, isHalfDone)) {
-        for (const NodeId& node : run::nodesOutOf(*view)) {
+    for (const auto& summary : ownRuns(runs, isHalfDone)) {
+        const service::RunViewPtr view = runs.view(summary->id);
+        for (const NodeId& node : view ? run::nodesOutOf(*view) : std::vector<NodeId>()) {
             names.append(node.value);
         }
     }
