@@ -1571,6 +1571,26 @@
         <source>Enter the limit on the Pools tab.</source>
         <translation>Geben Sie das Limit auf der Registerkarte „Pools“ ein.</translation>
     </message>
+    <message>
+        <source>Other nodes</source>
+        <translation>Übrige Knoten</translation>
+    </message>
+    <message>
+        <source>Failed: %1</source>
+        <translation>Fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>In progress: %1</source>
+        <translation>In Arbeit: %1</translation>
+    </message>
+    <message>
+        <source>Done: %1</source>
+        <translation>Erledigt: %1</translation>
+    </message>
+    <message>
+        <source>To do: %1</source>
+        <translation>Ausstehend: %1</translation>
+    </message>
 </context>
 <context>
     <name>Reading</name>
@@ -15254,10 +15274,6 @@ Globale Optionen
         <translation>Zu installierende Version, etwa 2.11.0</translation>
     </message>
     <message>
-        <source>The clients of the cluster are stopped</source>
-        <translation>Die Clients des Clusters sind angehalten</translation>
-    </message>
-    <message>
         <source>Audit records are written to the database</source>
         <translation>Audit-Einträge werden in die Datenbank geschrieben</translation>
     </message>
@@ -15678,28 +15694,12 @@ Globale Optionen
         <translation>Wie lange alle Server am Ende stabil laufen müssen (mindestens 10 s)</translation>
     </message>
     <message>
-        <source>The Tectia SSH Server is stopped</source>
-        <translation>Der Tectia SSH Server ist angehalten</translation>
-    </message>
-    <message>
         <source>Log in on the server&apos;s console or in your open terminal, run &quot;service ssh-server-g3 start&quot;, and resume the run. Once Quorate has reconnected, run &quot;service ssh-server-g3 stop&quot; there again.</source>
         <translation>Melden Sie sich an der Konsole des Servers oder in Ihrem offenen Terminal an, führen Sie &quot;service ssh-server-g3 start&quot; aus, und setzen Sie den Lauf fort. Sobald Quorate wieder verbunden ist, führen Sie dort erneut &quot;service ssh-server-g3 stop&quot; aus.</translation>
     </message>
     <message>
         <source>Maximum processes is 0 (it was {max-processes})</source>
         <translation>Maximum processes steht auf 0 (vorher {max-processes})</translation>
-    </message>
-    <message>
-        <source>The back-end services are stopped</source>
-        <translation>Die Back-End-Dienste sind angehalten</translation>
-    </message>
-    <message>
-        <source>The front-end services are stopped</source>
-        <translation>Die Front-End-Dienste sind angehalten</translation>
-    </message>
-    <message>
-        <source>All programs of supervisord are stopped</source>
-        <translation>Alle Programme von supervisord sind angehalten</translation>
     </message>
     <message>
         <source>The servers and the database may differ in version</source>
@@ -21136,10 +21136,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Bis zum Zurücksetzen der Knoten werden Sie bei einem Abbruch aufgefordert, sie wieder einzuschalten. Danach lässt sich der neuere Stand nur aus einem eigenen Snapshot wiederherstellen.</translation>
     </message>
     <message>
-        <source>The nodes are powered off</source>
-        <translation>Die Knoten sind ausgeschaltet</translation>
-    </message>
-    <message>
         <source>Power off all nodes</source>
         <translation>Alle Knoten ausschalten</translation>
     </message>
@@ -23722,10 +23718,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>All servers are stopped together. Everything that has changed since the backups is lost.</source>
         <translation>Alle Server werden gemeinsam gestoppt. Alle Änderungen seit den Sicherungen gehen verloren.</translation>
-    </message>
-    <message>
-        <source>The servers are stopped</source>
-        <translation>Die Server sind gestoppt</translation>
     </message>
     <message>
         <source>Stop and restore all servers</source>
@@ -27349,10 +27341,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Der Knoten lässt sich evakuieren</translation>
     </message>
     <message>
-        <source>Scale the workload up, relax its disruption budget, or move the pods yourself.</source>
-        <translation>Skalieren Sie den Workload hoch, lockern Sie sein Disruption Budget, oder verschieben Sie die Pods selbst.</translation>
-    </message>
-    <message>
         <source>No client depends on one control plane</source>
         <translation>Kein Client hängt von einer einzelnen Control Plane ab</translation>
     </message>
@@ -27367,10 +27355,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>On one host at a time, move the copy out of /etc/kubernetes/manifests. This restarts the pod, so wait until the node is ready again.</source>
         <translation>Verschieben Sie die Kopie Host für Host aus /etc/kubernetes/manifests. Der Pod startet dabei neu; warten Sie, bis der Knoten wieder bereit ist.</translation>
-    </message>
-    <message>
-        <source>The kubelet accepts the configuration on disk</source>
-        <translation>Das Kubelet akzeptiert die gespeicherte Konfiguration</translation>
     </message>
     <message>
         <source>Correct the kubelet&apos;s flags, or its configuration on the host and in the ConfigMap kubelet-config.</source>
@@ -28289,6 +28273,158 @@ Weitere Hilfe
     <message>
         <source>Make sure that they reconnect by themselves.</source>
         <translation>Stellen Sie sicher, dass sie sich selbst wieder verbinden.</translation>
+    </message>
+    <message>
+        <source>The compressed data is damaged or too large</source>
+        <translation>Die komprimierten Daten sind beschädigt oder zu groß</translation>
+    </message>
+    <message>
+        <source>Only %1 of the %2 hosts that keep the run&apos;s progress respond: %3</source>
+        <translation>Nur %1 der %2 Hosts, die den Fortschritt des Laufs speichern, antworten: %3</translation>
+    </message>
+    <message>
+        <source>allowed only in an each block that has &quot;batch&quot;</source>
+        <translation>nur in einem each-Block mit „batch“ erlaubt</translation>
+    </message>
+    <message>
+        <source>cannot be done for several nodes at once; remove &quot;batch&quot; from the block</source>
+        <translation>ist nicht für mehrere Knoten gleichzeitig möglich; entfernen Sie „batch“ aus dem Block</translation>
+    </message>
+    <message>
+        <source>cannot be combined with &quot;role&quot;; use &quot;kinds&quot;</source>
+        <translation>kann nicht mit „role“ kombiniert werden; verwenden Sie „kinds“</translation>
+    </message>
+    <message>
+        <source>The parameter &quot;%1&quot; must be a number of nodes, or a percentage of them from 1 to 100</source>
+        <translation>Der Parameter „%1“ muss eine Anzahl von Knoten oder ein Prozentsatz von 1 bis 100 sein</translation>
+    </message>
+    <message>
+        <source>Enter, for example, 5 or 10%</source>
+        <translation>Geben Sie zum Beispiel 5 oder 10% ein</translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %1 nodes are out at once, in %n batches</source>
+        <comment>Up to %1 nodes are out at once, in %n batch</comment>
+        <translation>
+            <numerusform>Bis zu %1 Knoten sind gleichzeitig außer Betrieb, in %n Gruppe</numerusform>
+            <numerusform>Bis zu %1 Knoten sind gleichzeitig außer Betrieb, in %n Gruppen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This plan causes an outage: no other node can serve while %1 is offline.</source>
+        <translation>Dieser Plan verursacht einen Ausfall: Kein anderer Knoten kann den Dienst erbringen, solange %1 offline ist.</translation>
+    </message>
+    <message>
+        <source>The run has also stopped on %1</source>
+        <translation>Der Lauf hat auch auf %1 angehalten</translation>
+    </message>
+    <message>
+        <source>Out of service for this run: %1</source>
+        <translation>Für diesen Lauf außer Betrieb: %1</translation>
+    </message>
+    <message>
+        <source>%1; the longest interruption was at least %2</source>
+        <translation>%1; die längste Unterbrechung dauerte mindestens %2</translation>
+    </message>
+    <message>
+        <source>Quorate will finish the steps that are under way on %1, and return each healthy node to service</source>
+        <translation>Quorate beendet die laufenden Schritte auf %1 und nimmt jeden intakten Knoten wieder in Betrieb</translation>
+    </message>
+    <message>
+        <source>Retry on %1 nodes</source>
+        <translation>Auf %1 Knoten wiederholen</translation>
+    </message>
+    <message>
+        <source>The run ends immediately. These nodes are left as they are: %1</source>
+        <translation>Der Lauf endet sofort. Diese Knoten bleiben, wie sie sind: %1</translation>
+    </message>
+    <message>
+        <source>Pause after this batch</source>
+        <translation>Nach dieser Gruppe anhalten</translation>
+    </message>
+    <message>
+        <source>The run pauses once every node of the batch is back in service</source>
+        <translation>Der Lauf hält an, sobald jeder Knoten der Gruppe wieder in Betrieb ist</translation>
+    </message>
+    <message>
+        <source>Waiting for the other nodes of the batch</source>
+        <translation>Warten auf die anderen Knoten der Gruppe</translation>
+    </message>
+    <message>
+        <source>The run stops when the rest of the batch has finished</source>
+        <translation>Der Lauf hält an, sobald der Rest der Gruppe fertig ist</translation>
+    </message>
+    <message>
+        <source>%1, in a batch of %2 nodes</source>
+        <translation>%1, in einer Gruppe von %2 Knoten</translation>
+    </message>
+    <message>
+        <source>The run will pause when the batch is back in service</source>
+        <translation>Der Lauf hält an, sobald die Gruppe wieder in Betrieb ist</translation>
+    </message>
+    <message>
+        <source>This check also has findings on %1. The preflight checks list them</source>
+        <translation>Diese Prüfung hat auch Befunde auf %1. Die Vorabprüfungen führen sie auf</translation>
+    </message>
+    <message>
+        <source>It cannot spare %1 at the same time. Plan again, so that they are in different batches</source>
+        <translation>Er kann nicht gleichzeitig auf %1 verzichten. Planen Sie erneut, damit die Hosts in verschiedenen Gruppen sind</translation>
+    </message>
+    <message>
+        <source>The run would go on with a node before the rest of its batch is ready for that</source>
+        <translation>Der Lauf würde mit einem Knoten fortfahren, bevor der Rest seiner Gruppe so weit ist</translation>
+    </message>
+    <message>
+        <source>requires &quot;voter: false&quot;, because voters go one at a time</source>
+        <translation>erfordert „voter: false“, weil stimmberechtigte Knoten einzeln an der Reihe sind</translation>
+    </message>
+    <message>
+        <source>Workers at once, as a number or a percentage</source>
+        <translation>Worker gleichzeitig, als Anzahl oder Prozentsatz</translation>
+    </message>
+    <message>
+        <source>Make sure that the clients of the cluster run again</source>
+        <translation>Sicherstellen, dass die Clients des Clusters wieder laufen</translation>
+    </message>
+    <message>
+        <source>Make sure that the programs of supervisord run again</source>
+        <translation>Sicherstellen, dass die Programme von supervisord wieder laufen</translation>
+    </message>
+    <message>
+        <source>Make sure that the Tectia SSH Server runs again</source>
+        <translation>Sicherstellen, dass der Tectia SSH Server wieder läuft</translation>
+    </message>
+    <message>
+        <source>Make sure that the back-end services run again</source>
+        <translation>Sicherstellen, dass die Back-End-Dienste wieder laufen</translation>
+    </message>
+    <message>
+        <source>Make sure that the front-end services run again</source>
+        <translation>Sicherstellen, dass die Front-End-Dienste wieder laufen</translation>
+    </message>
+    <message>
+        <source>Scale the workload up, relax its disruption budget, or move the pods yourself. A batch may have to be smaller.</source>
+        <translation>Skalieren Sie den Workload hoch, lockern Sie sein Disruption Budget, oder verschieben Sie die Pods selbst. Ein Batch muss eventuell kleiner sein.</translation>
+    </message>
+    <message>
+        <source>The kubelet accepts its configuration</source>
+        <translation>Das Kubelet akzeptiert seine Konfiguration</translation>
+    </message>
+    <message>
+        <source>The mirror pods of the control plane would be admitted</source>
+        <translation>Die Mirror-Pods der Control Plane würden zugelassen</translation>
+    </message>
+    <message>
+        <source>Repair the webhook or policy, or exempt kube-system from it.</source>
+        <translation>Reparieren Sie den Webhook oder die Richtlinie, oder nehmen Sie kube-system davon aus.</translation>
+    </message>
+    <message>
+        <source>Make sure that the servers run again</source>
+        <translation>Sicherstellen, dass die Server wieder laufen</translation>
+    </message>
+    <message>
+        <source>Make sure that the nodes are powered on again</source>
+        <translation>Sicherstellen, dass die Knoten wieder eingeschaltet sind</translation>
     </message>
 </context>
 <context>
@@ -32704,10 +32840,6 @@ Weitere Hilfe
     <message>
         <source>A newer run is in progress.</source>
         <translation>Ein neuerer Lauf ist aktiv.</translation>
-    </message>
-    <message>
-        <source>No cleanup is needed.</source>
-        <translation>Es ist nichts aufzuräumen.</translation>
     </message>
     <message>
         <source>If any work remains, plan again.</source>

@@ -18,6 +18,7 @@ quorate_library(NAME run
     detail/Order.cpp
     detail/Parallel.cpp
     detail/Progress.cpp
+    detail/RunSentence.cpp
     detail/ScheduledStart.cpp
     detail/Silence.cpp
     detail/Spans.cpp

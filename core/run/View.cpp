@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/domain/ClusterSize.h"
-#include "core/domain/HostNotes.h"
+#include "core/domain/OnlyVoter.h"
 #include "core/procedure/Batches.h"
 #include "core/procedure/NodeTargets.h"
-#include "core/procedure/plan/Notices.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/run/Unserved.h"
 #include "core/run/detail/Batch.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Progress.h"
+#include "core/run/detail/RunSentence.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/Timing.h"
 
@@ -249,19 +248,9 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
     }
 }
 
-/// The nodes that are out. After the run has ended, they may have come back on their own.
-std::vector<NodeId> stillOut(const RunState& state)
-{
-    std::vector<NodeId> nodes = nodesHeldInTurns(state);
-    std::erase_if(nodes, [&state](const NodeId& node) {
-        return isEnded(state.phase) && isInService(state, node);
-    });
-    return nodes;
-}
-
 void addNodesOut(const RunState& state, RunView& view)
 {
-    std::vector<NodeId> nodes = stillOut(state);
+    std::vector<NodeId> nodes = detail::stillOut(state);
     std::stable_partition(nodes.begin(), nodes.end(),
                           [&state](const NodeId& node) { return node == state.nodeOut; });
     for (const NodeId& node : nodes) {
@@ -273,98 +262,6 @@ void addNodesOut(const RunState& state, RunView& view)
             view.othersOut.push_back(node);
         }
     }
-}
-
-/// The cleanup tasks that the hosts reported in the run's last poll.
-Text hostTasksText(const RunState& state)
-{
-    constexpr qsizetype kShownMax = 3;
-    const TextList tasks =
-        state.live.snapshot ? hostNotes(*state.live.snapshot, kCleanupTaskNote) : TextList();
-    TextList parts;
-    for (const Text& task : tasks.mid(0, kShownMax)) {
-        parts.append(Text::tr("Cleanup task on %1").arg(task));
-    }
-    if (tasks.size() > kShownMax) {
-        parts.append(
-            Text::tr("There are %n more tasks", "There is %n more task", tasks.size() - kShownMax));
-    }
-    return Text::join(parts, ". ");
-}
-
-Text leftBehind(const Plan& plan, const RunState& state)
-{
-    std::map<QString, QStringList> byVersion;
-    if (state.live.snapshot) {
-        for (const NodeRecord& record : state.live.snapshot->nodes) {
-            if (record.last && !record.last->self.version.isNull()) {
-                byVersion[record.last->self.version.toString()].append(record.id.value);
-            }
-        }
-    }
-    TextList parts;
-    if (byVersion.size() > 1) {
-        TextList versions;
-        for (const auto& [version, nodes] : byVersion) {
-            //: A version, and the nodes that run it.
-            versions.append(Text::tr("%1 on %2").arg(version, nodeList(nodes)));
-        }
-        parts.append(Text::tr("The cluster was left on mixed versions (%1)")
-                         .arg(Text::join(versions, "; ")));
-    }
-    for (const ObligationView& obligation : state.obligations) {
-        if (obligation.isOpen()) {
-            parts.append(Text::tr("Pending cleanup: %1").arg(obligation.text()));
-        }
-    }
-    for (std::size_t at = 0; at < state.steps.size(); ++at) {
-        const PlanStep& step = plan.steps[at];
-        if (state.engine < EngineVersion::Verifies && state.steps[at].state == StepState::Failed
-            && commandIn(step.act) != nullptr && effectsOf(step).installs) {
-            parts.append(Text::tr("The installation on %1 may be incomplete")
-                             .arg(detail::placeOf(plan, step)));
-        }
-    }
-    const Text notBack = Text::tr("%1 was not confirmed to be back in service");
-    for (const NodeId& node : stillOut(state)) {
-        parts.append(notBack.arg(node.value));
-    }
-    for (const NodeId& node : state.nodesDown) {
-        parts.append(notBack.arg(node.value));
-    }
-    if (const Text tasks = hostTasksText(state); !tasks.isEmpty()) {
-        parts.append(tasks);
-    }
-    return parts.isEmpty() ? Text::tr("No cleanup is needed") : Text::join(parts, ". ");
-}
-
-/// True if every node in the plan was upgraded or was already on the target version. False for a
-/// plan without a package.
-bool isUpgraded(const Plan& plan, const RunState& state)
-{
-    const std::vector<NodeId> done = detail::doneNodes(plan, state);
-    return plan.installs() && std::ranges::all_of(plan.order, [&done](const NodeId& node) {
-               return std::ranges::find(done, node) != done.end();
-           });
-}
-
-/// Says why a run failed: a person either ended it after a problem or skipped part of it.
-Text endOf(const Plan& plan, const RunState& state)
-{
-    const TextList missing = detail::leftOut(plan, state);
-    return state.problem || missing.isEmpty()
-               ? Text::tr("The run was ended after a failure")
-               : Text::tr("The run is incomplete: %1").arg(Text::join(missing, "; "));
-}
-
-/// What a restore of this version leaves to the operator, such as restarting the clients.
-Text afterRestore(const Plan& plan)
-{
-    const auto notice = std::ranges::find(plan.warnings, QString(procedure::detail::kVersionPath),
-                                          &procedure::PlanWarning::id);
-    return plan.purpose == procedure::Purpose::Restore && notice != plan.warnings.end()
-               ? notice->text
-               : Text();
 }
 
 Text titleOfRun(const Plan& plan)
@@ -379,15 +276,6 @@ Text titleOfRun(const Plan& plan)
                                              plan.procedureTitle);
 }
 
-Text scheduleText(const RunState& state, const RunView& view)
-{
-    if (!state.schedule->obstacle.isEmpty()) {
-        return Text::tr("Waiting to start: %1").arg(state.schedule->obstacle);
-    }
-    return view.waitsUntil ? Text::tr("Waiting for the maintenance window to open")
-                           : Text::tr("Repeating the checks before the start");
-}
-
 void addReservations(const procedure::Plan& plan, const RunState& state, RunView& view)
 {
     view.cause = state.phase == RunPhase::TakenOver ? Text() : state.cause;
@@ -397,106 +285,6 @@ void addReservations(const procedure::Plan& plan, const RunState& state, RunView
         view.hasBlockedFix = true;
         view.cause = fixes;
     }
-}
-
-Text successText(const procedure::Plan& plan, const RunState& state, const RunView& view)
-{
-    if (view.hasBlockedFix) {
-        return Text::tr("Finished, but not every security fix is installed");
-    }
-    if (detail::isVersionUnverified(plan)) {
-        return Text::tr("Finished, but the upgrade to %1 is not verified: the nodes do not "
-                        "report a version")
-            .arg(plan.targetVersion.toString());
-    }
-    if (!isUpgraded(plan, state)) {
-        return Text::join({Text::tr("Finished"), afterRestore(plan)}, ". ");
-    }
-    if (plan.purpose == procedure::Purpose::Rollback) {
-        return Text::tr("Finished: rolled back to %1").arg(targetsText(plan));
-    }
-    return (plan.isDowngrade() ? Text::tr("Finished: %n nodes downgraded to %1",
-                                          "Finished: %n node downgraded to %1", plan.order.size())
-                               : Text::tr("Finished: %n nodes upgraded to %1",
-                                          "Finished: %n node upgraded to %1", plan.order.size()))
-        .arg(targetsText(plan));
-}
-
-Text positionText(const Plan& plan, const RunState& state)
-{
-    if (state.current < 0) {
-        return {};
-    }
-    const PlanStep& step = stepAt(plan, state.current);
-    Text at =
-        Text::tr("Step %1 of %2: \"%3\" on %4")
-            .arg(state.current + 1, plan.steps.size(), step.title, detail::placeOf(plan, step));
-    if (!state.batch.isOpen) {
-        return at;
-    }
-    for (const Turn& other : state.batch.others) {
-        if (other.phase == RunPhase::Paused && other.attention) {
-            return Text::join({other.attention->title,
-                               Text::tr("The run stops when the rest of the batch has finished"),
-                               at},
-                              ". ");
-        }
-    }
-    return Text::tr("%1, in a batch of %2 nodes").arg(at, state.batch.others.size() + 1);
-}
-
-Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
-{
-    const Text at = positionText(plan, state);
-    const Text phase = displayName(view.phase);
-    switch (view.phase) {
-    case RunPhase::Ready: return phase;
-    case RunPhase::Scheduled: return scheduleText(state, view);
-    case RunPhase::Resuming:
-        return Text::tr("Resuming: Quorate is checking every node before it continues");
-    case RunPhase::Running:
-        if (state.stage == Stage::Compare) {
-            return Text::join(
-                {Text::tr("Checking that nothing is missing on %1").arg(state.watch.asked.value),
-                 state.live.memory.missing},
-                ": ");
-        }
-        if (state.stage == Stage::Target && targetNodes(plan).empty()) {
-            return Text::join({Text::tr("Verifying the result"), state.live.memory.missing}, ": ");
-        }
-        if (state.stage == Stage::Target) {
-            return Text::join({Text::tr("Verifying that the nodes run %1").arg(targetsText(plan)),
-                               state.live.memory.missing},
-                              ": ");
-        }
-        return at.isEmpty() ? Text::tr("The run is starting") : at;
-    case RunPhase::Pausing:
-        if (state.batch.meetings > 0) {
-            return Text::join(
-                {at, Text::tr("The run will pause when the batch is back in service")}, ". ");
-        }
-        if (const std::optional<NodeId> atWork = detail::nodeAtWork(plan, state)) {
-            return Text::join(
-                {at, Text::tr("The run will pause when %1 is back in service").arg(atWork->value)},
-                ". ");
-        }
-        return Text::join(
-            {at, view.pauseBefore
-                     ? Text::tr("The run will pause before %1").arg(view.pauseBefore->value)
-                     : Text::tr("The run will pause before the next step")},
-            ". ");
-    case RunPhase::Paused: return view.attention ? view.attention->title : phase;
-    case RunPhase::Cancelling: return Text::join({phase, at}, ". ");
-    case RunPhase::Succeeded:
-        return Text::join({successText(plan, state, view), hostTasksText(state)}, ". ");
-    case RunPhase::Failed: return Text::join({endOf(plan, state), leftBehind(plan, state)}, ". ");
-    case RunPhase::TakenOver: return state.cause;
-    case RunPhase::Cancelled: // a colleague may have discarded it
-        return Text::join({state.lineage.notes.contains(state.cause) ? state.cause : phase,
-                           leftBehind(plan, state)},
-                          ". ");
-    }
-    return {};
 }
 
 /// A guided step may wait for days after its gate has passed, and a held connection may be lost at
@@ -542,6 +330,28 @@ Text adviceOf(const Plan& plan, const RunState& state)
         }
     }
     return {};
+}
+
+/// The operator has accepted that the service is away while the only voter is worked on.
+Text unplannedLossText(const Plan& plan, const RunView& view)
+{
+    const auto isPlanned = [&](const VotersPoint& point) {
+        return std::ranges::any_of(view.steps, [&](const StepView& step) {
+            const bool hasStopped = !step.endedAt && view.phase == RunPhase::Paused;
+            return step.node && kindOf(plan.kinds, *step.node).isVoter && step.startedAt
+                   && *step.startedAt <= point.at && point.at <= step.endedAt.value_or(point.at)
+                   && step.state != StepState::Failed && !hasStopped
+                   && (step.attempts > 0 || step.kind == procedure::StepKind::WaitBack);
+        });
+    };
+    if (plan.kinds.empty() || !hasOneVoter(plan.cluster.rules, plan.voters, plan.kinds)) {
+        return quorumNoticeOf(view);
+    }
+    RunView unplanned = view;
+    std::erase_if(unplanned.votersSeen, [&](const VotersPoint& point) {
+        return (!point.known || point.ready < view.majority) && isPlanned(point);
+    });
+    return quorumNoticeOf(unplanned);
 }
 
 void addChoices(const Plan& plan, RunView& view)
@@ -654,11 +464,11 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     if (!isEnded(state.phase) && !isCancelling) {
         forecastFrom(plan, state, now, view);
     }
-    view.sentence = sentenceOf(plan, state, view);
+    view.sentence = detail::sentenceOfRun(plan, state, view);
     view.createsCluster = procedure::createsCluster(plan.purpose);
     noteUnserved(view, plan, state, now);
     if (!view.createsCluster) {
-        view.quorumNotice = quorumNoticeOf(view);
+        view.quorumNotice = unplannedLossText(plan, view);
     }
     return view;
 }

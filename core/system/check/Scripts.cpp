@@ -94,8 +94,8 @@ QStringList providedTo(const Script& script)
           {R"(^actions\.(\w+-certificates|discard-keys))", "replacement"},
           {R"(^actions\.(re)?set-property)", "service key value"},
           {"^preflight", "package package_dir target_version actions ssh_aliases check_round"},
-          {"^actions",
-           "run_id first_node source_version target_version new_revision stabilisation"}}) {
+          {"^actions", "run_id"},
+          {"^actions", "first_node source_version target_version new_revision stabilisation"}}) {
         if (script.field.contains(regex(fields))) {
             names += word(variables).split(u' ');
         }

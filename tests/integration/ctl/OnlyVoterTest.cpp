@@ -79,7 +79,7 @@ TEST_F(CtlOnlyVoter, TheVoterRestartsOnceTheOutageIsAccepted)
 {
     EXPECT_THAT(restart("a", 1), HasSubstr("no other node can serve while a is offline"));
     EXPECT_FALSE(has("a/restarted"));
-    restart("a --accept outage", 0);
+    EXPECT_THAT(restart("a --accept outage", 0), Not(HasSubstr("were not met")));
     EXPECT_TRUE(has("a/restarted"));
 }
 

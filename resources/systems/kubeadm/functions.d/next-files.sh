@@ -21,16 +21,17 @@ generated_manifests() (
 )
 
 # FILE. Writes the kubelet's configuration into it, made from the ConfigMap and this node's patches. This phase would
-# also restart the kubelet, so it gets neither systemctl nor the sockets of systemd.
+# also restart the kubelet, so it gets neither systemctl nor the sockets of systemd. It gets no certificates either,
+# because kubeadm takes a worker's CA, which has no key, for an external one that lacks its other files.
 generate_kubelet_configuration() (
   configuration=$(node_configuration "$("$program" version -o short | tr -d v)") || exit
   shared=$(config_map kubelet-config kubelet) || exit
   printf '%s\n' "$configuration" --- "$shared" | isolated sh -ec 'cat >config
     mount -t tmpfs tmpfs /var/lib/kubelet
-    for folder in /run/systemd /run/dbus; do [ ! -d $folder ] || mount -t tmpfs tmpfs $folder; done
+    for folder in /run/systemd /run/dbus "$1"; do [ ! -d "$folder" ] || mount -t tmpfs tmpfs "$folder"; done
     PATH=/nonexistent "$0" init phase kubelet-start --config config >log 2>&1 ||
       { grep -v "^To see the stack" log | tail -n 2 >&2; exit 1; }
-    cat /var/lib/kubelet/config.yaml' "$program" >"$1"
+    cat /var/lib/kubelet/config.yaml' "$program" "$pki" >"$1"
 )
 
 # FILE
