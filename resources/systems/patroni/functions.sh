@@ -674,6 +674,8 @@ patroni_reload() (
   if patroni_read && [ "$installed_by" != container ]; then
     postgres_run pg_ctl -s -D "$data" reload 2>/dev/null || true
   fi
+  # While the unit is stopped, the only Patroni to be found would be somebody else's, in a container.
+  [ -z "$unit" ] || [ "$installed_by" = container ] || systemctl -q is-active -- "$unit" || exit 0
   ! pid=$(process_find patroni patroni.py) || kill -HUP "$pid"
 )
 
