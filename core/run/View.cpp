@@ -96,6 +96,19 @@ Text heldUpBy(const RunState& state, const Text& waitingFor, TimePoint now)
     return state.stage == Stage::Preflight && missing.isEmpty() ? waitingFor : missing;
 }
 
+QString shownCommand(const act::Command& command)
+{
+    QString text = command.run.isEmpty() ? command.check.text : command.run.text;
+    if (command.host.isEmpty()) {
+        return text;
+    }
+    const auto named = std::ranges::find_if(command.variables, [&command](const auto& each) {
+        return mentionsVariable(command.host, each.first);
+    });
+    return text.prepend(QStringLiteral("# ssh %1\n")
+                            .arg(named == command.variables.end() ? command.host : named->second));
+}
+
 StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoint now)
 {
     const PlanStep& step = stepAt(plan, index);
@@ -116,16 +129,7 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
         view.link = step.guide.link;
     }
     if (const act::Command* command = commandIn(step.act)) {
-        view.command = command->run.isEmpty() ? command->check.text : command->run.text;
-        if (!command->host.isEmpty()) {
-            const auto named =
-                std::ranges::find_if(command->variables, [command](const auto& each) {
-                    return mentionsVariable(command->host, each.first);
-                });
-            view.command.prepend(
-                QStringLiteral("# ssh %1\n")
-                    .arg(named == command->variables.end() ? command->host : named->second));
-        }
+        view.command = shownCommand(*command);
     }
     if (static_cast<std::size_t>(index) >= state.steps.size()) {
         return view;
