@@ -283,6 +283,10 @@ void Inspector::judgeBefore(const procedure::Inspection& found)
     if (host.disturbedAt < 0) {
         host.inventory = found.inventory;
     }
+    // A poll of all nodes between the inspections of hundreds would take longer than those.
+    if (m_state.engine >= EngineVersion::ChecksEarly && inspectsBefore()) {
+        return;
+    }
     m_flow.lookIn(Stage::Look); // the quorum check needs answers that are newer than the inspection
 }
 

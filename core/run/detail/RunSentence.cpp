@@ -151,29 +151,10 @@ Text positionText(const Plan& plan, const RunState& state)
     if (!state.batch.isOpen) {
         return at;
     }
-    for (const Turn& other : state.batch.others) {
-        if (other.phase == RunPhase::Paused && other.attention) {
-            return Text::join({other.attention->title,
-                               Text::tr("The run stops when the rest of the batch has finished"),
-                               at},
-                              ". ");
-        }
-    }
     return Text::tr("%1, in a batch of %2 nodes").arg(at, state.batch.others.size() + 1);
 }
 
-} // namespace
-
-std::vector<NodeId> stillOut(const RunState& state)
-{
-    std::vector<NodeId> nodes = nodesHeldInTurns(state);
-    std::erase_if(nodes, [&state](const NodeId& node) {
-        return isEnded(state.phase) && isInService(state, node);
-    });
-    return nodes;
-}
-
-Text sentenceOfRun(const Plan& plan, const RunState& state, const RunView& view)
+Text ownTurnText(const Plan& plan, const RunState& state, const RunView& view)
 {
     const Text at = positionText(plan, state);
     const Text phase = displayName(view.phase);
@@ -225,6 +206,37 @@ Text sentenceOfRun(const Plan& plan, const RunState& state, const RunView& view)
                           ". ");
     }
     return {};
+}
+
+/// Empty unless another node of the batch has stopped.
+Text stoppedBesideText(const RunState& state)
+{
+    for (const Turn& other : state.batch.others) {
+        if (other.phase == RunPhase::Paused && other.attention) {
+            return Text::join({other.attention->title,
+                               Text::tr("The run stops when the rest of the batch has finished")},
+                              ". ");
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+std::vector<NodeId> stillOut(const RunState& state)
+{
+    std::vector<NodeId> nodes = nodesHeldInTurns(state);
+    std::erase_if(nodes, [&state](const NodeId& node) {
+        return isEnded(state.phase) && isInService(state, node);
+    });
+    return nodes;
+}
+
+Text sentenceOfRun(const Plan& plan, const RunState& state, const RunView& view)
+{
+    const bool isAtWork = view.phase != RunPhase::Paused && !isEnded(view.phase);
+    return Text::join(
+        {isAtWork ? stoppedBesideText(state) : Text(), ownTurnText(plan, state, view)}, ". ");
 }
 
 } // namespace quorate::run::detail

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/Headline.h"
 
+#include "core/domain/ClusterSize.h"
 #include "core/domain/OwnWords.h"
 #include "core/quorum/LostSight.h"
 #include "core/quorum/Service.h"
@@ -103,10 +104,12 @@ Text workWarning(const ClusterStatus& status, const RunViewPtr& active)
     if (!taken || !addsToTolerance(status, *taken)) {
         return otherWorkWarning(status);
     }
+    QStringList names{status.assessment.verdictOf(*taken)->name};
+    std::ranges::transform(active->othersOut, std::back_inserter(names), &NodeId::value);
     return (active->phase == run::RunPhase::Paused
                 ? Text::tr("A run has stopped on %1. Keep the other nodes in service")
                 : Text::tr("A run is working on %1. Keep the other nodes in service"))
-        .arg(status.assessment.verdictOf(*taken)->name);
+        .arg(nodeList(names));
 }
 
 /// Whether there is nothing to count: no status, no product, or no agreement about the members.

@@ -155,6 +155,14 @@ Async<Trial> Poller::trial(NodeId node)
 
 Async<Trial> Poller::poll(const NodeId& node)
 {
+    if (m_hosts.file().nodes.size() <= kPollsAtOnceMax) {
+        return pollNow(node);
+    }
+    return m_throttle.run<Trial>([this, node] { return pollNow(node); });
+}
+
+Async<Trial> Poller::pollNow(const NodeId& node)
+{
     const Variables variables = m_hosts.variables(node);
     if (const auto unit = variables.find(QStringLiteral("unit"));
         unit != variables.end() && !m_watched.contains(node)) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/platform/described/host/Throttle.h"
 #include "core/platform/described/poll/Observer.h"
 #include "core/platform/described/record/KnownRecords.h"
 #include "core/platform/feature/Pulses.h"
@@ -44,10 +45,15 @@ private:
     void keepBaseline(const Observation& seen, const PollOutput& poll);
     void startPoll(const NodeId& node);
     [[nodiscard]] Async<Trial> poll(const NodeId& node);
+    [[nodiscard]] Async<Trial> pollNow(const NodeId& node);
     /// The input of the jq program: the answers, and what the observer reports.
     [[nodiscard]] Async<QJsonObject> inputFor(const NodeId& node, const PollOutput& poll);
 
+    /// More would wait for this computer until they time out, and each timeout costs a new login.
+    static constexpr std::size_t kPollsAtOnceMax = 48;
+
     Hosts& m_hosts;
+    Throttle m_throttle{kPollsAtOnceMax};
     KnownRecords& m_records;
     systems::Jq m_jq;
     Observer m_observer; ///< if the definition has `observe`

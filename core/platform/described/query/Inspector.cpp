@@ -214,7 +214,9 @@ Async<HostUpdates> Inspector::updates(const NodeId& node, const QString& action,
                                      : Instruction{systems::Library::standard().linked(
                                          QStringLiteral("list_updates ${packages-}"))}};
     return m_hosts.then<HostUpdates>(
-        askInBackground(m_hosts, node, {query}, variables, kUpdatesTimeout, {}),
+        m_throttle.run<PollOutput>([this, node, query, variables] {
+            return askInBackground(m_hosts, node, {query}, variables, kUpdatesTimeout, {});
+        }),
         [this, node](Result<PollOutput> read) -> Result<HostUpdates> {
             if (!read) {
                 return HostUpdates{.node = node, .problem = read.error().message};
