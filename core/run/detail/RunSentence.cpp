@@ -157,7 +157,7 @@ Text positionText(const Plan& plan, const RunState& state)
 Text ownTurnText(const Plan& plan, const RunState& state, const RunView& view)
 {
     const Text at = positionText(plan, state);
-    const Text phase = displayName(view.phase);
+    Text phase = displayName(view.phase);
     switch (view.phase) {
     case RunPhase::Ready: return phase;
     case RunPhase::Scheduled: return scheduleText(state, view);
