@@ -182,7 +182,7 @@ Async<Discovered> Discoverer::examine(NodeId node)
 Async<bool> Discoverer::waitForKinds()
 {
     const Resolver<bool> out = m_waitingForKinds.emplace_back();
-    const auto turns = qint64(1 + m_known.size() / kDiscoveriesAtOnceMax);
+    const qint64 turns = 1 + qint64(m_known.size() / kDiscoveriesAtOnceMax);
     QTimer::singleShot(Millis(kKindsWait * turns), &m_jq, [out] { out.resolve(true); });
     endWaitForKinds();
     return out.future();
