@@ -45,6 +45,8 @@ quorate_library(NAME ui_common
     widget/FlowLayout.cpp
     widget/Fold.cpp
     widget/Fold.h
+    widget/HeadlineBar.cpp
+    widget/HeadlineBar.h
     widget/Labels.cpp
     widget/Labels.h
     widget/Lists.cpp
