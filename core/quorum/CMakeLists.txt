@@ -10,6 +10,7 @@ quorate_library(NAME quorum
     Members.cpp
     Membership.cpp
     NodeLabel.cpp
+    OnlyVoter.cpp
     Order.cpp
     Problems.cpp
     Rules.cpp

@@ -180,7 +180,8 @@ procedures:
 # Of an upgrade and a patch, if a kind of host goes in batches.
 batches:
   parameters:
-    - {id: batch, type: text, title: "Workers at once, as a number or a percentage", default: "1", example: 10%}
+    - {id: batch, type: text, title: "Workers at once, as a number or a percentage", default: "1", example: 10%,
+       format: ' *([1-9][0-9]{0,5}|([1-9][0-9]?|100) ?%) *'}
 
 # Of an upgrade that has a rollback.
 undo: A rollback reinstalls the former version and its configuration. It does not revert changes to the data.

@@ -474,6 +474,14 @@ test_boot_services() {
   refuses 'boot: lazy.socket (disabled).$' check_boot_services
   systemctl -q enable lazy.socket
   succeeds check_boot_services
+
+  (start_unit aliased 'ExecStart=sleep 600' '[Install]' Alias=other-name.service WantedBy=multi-user.target)
+  systemctl -q enable aliased
+  rm /etc/systemd/system/multi-user.target.wants/aliased.service
+  systemctl daemon-reload
+  refuses 'boot: aliased.service (systemd calls it enabled, but nothing at boot wants it).$' check_boot_services
+  systemctl -q enable aliased
+  succeeds check_boot_services
 }
 
 test_boot_mounts() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Workers in batches: how they are planned, and what a run does with them under faults.
 #include "core/procedure/Batches.h"
+#include "core/procedure/Parameters.h"
 #include "core/procedure/plan/PlanSummary.h"
 #include "core/procedure/plan/RecordedPlan.h"
 #include "core/run/Queries.h"
@@ -137,12 +138,38 @@ TEST_F(BatchPlanning, APercentageRoundsDownToAtLeastOne)
 {
     EXPECT_THAT(sizes("5"), ElementsAre(5, 5));
     EXPECT_THAT(sizes("40%"), ElementsAre(4, 4, 3));
-    EXPECT_THAT(procedure::summarise(planned("40%").value(), {}).order.english().toStdString(),
-                HasSubstr("Up to 4 nodes are out at once, in 3 batches"));
     EXPECT_THAT(sizes("1%"), ElementsAre());
     EXPECT_EQ(planned("1%").value().steps, planned("1").value().steps);
     for (const char* wrong : {"", "0", "0%", "101%", "-2", "2.5", "five", "%", "5;x"}) {
         EXPECT_EQ(planned(wrong).error().code, u"bad-parameter") << wrong;
+    }
+}
+
+TEST_F(BatchPlanning, TheSummaryNamesWhoGoesTogetherOrCountsThem)
+{
+    const auto orderOf = [](const Plan& plan) {
+        return procedure::summarise(plan, {}).order.english().toStdString();
+    };
+    const QString pairs =
+        QStringLiteral("Out at the same time: %1 and %2; %3 and %4;")
+            .arg(m_workers[1].value, m_workers[2].value, m_workers[3].value, m_workers[4].value);
+    EXPECT_THAT(orderOf(planned("2").value()), HasSubstr(pairs.toStdString()));
+    EXPECT_THAT(orderOf(test::batchPlans(20, QStringLiteral("7")).front()),
+                HasSubstr("Up to 7 nodes are out at once, in 3 batches"));
+}
+
+TEST_F(BatchPlanning, ABadSizeIsRefusedWithTheOtherParameters)
+{
+    const auto isValid = [this](const char* size) {
+        return procedure::parameterValues(m_procedure,
+                                          {{QStringLiteral("batch"), QString::fromLatin1(size)}})
+            .has_value();
+    };
+    for (const char* right : {"1", "5", "10%", "100 %"}) {
+        EXPECT_TRUE(isValid(right)) << right;
+    }
+    for (const char* wrong : {"", "0", "0%", "101%", "2.5", "five"}) {
+        EXPECT_FALSE(isValid(wrong)) << wrong;
     }
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/check/Catalogue.h"
 
-#include "core/domain/OnlyVoter.h"
+#include "core/quorum/OnlyVoter.h"
 #include "core/quorum/Service.h"
 
 #include <algorithm>
@@ -99,10 +99,9 @@ Findings checkMargin(const CheckInput& in)
         return {passed(Text::tr(
             "The cluster has only one node and is unavailable while that node is offline"))};
     }
-    const auto voter = std::ranges::find_if(a.verdicts, [&a](const quorum::VoterVerdict& verdict) {
-        return verdict.state == quorum::VoterState::Ready && kindOf(a.kinds, verdict.node).isVoter;
-    });
-    if (voter != a.verdicts.end() && hasOneVoter(in.snapshot.identity.rules, a.voters, a.kinds)) {
+    const std::optional<NodeId> only = quorum::onlyVoter(in.snapshot, a);
+    const quorum::VoterVerdict* voter = only ? a.verdictOf(*only) : nullptr;
+    if (voter != nullptr && voter->state == quorum::VoterState::Ready) {
         return {passed(Text::tr("The service is unavailable while %1 is offline")
                            .arg(in.nameOf(voter->node)))};
     }

@@ -82,6 +82,15 @@ Text batchesOfPlan(const Plan& plan)
     if (batches.empty()) {
         return {};
     }
+    if (!isLargeCluster(plan.order.size())) {
+        TextList together;
+        for (const BatchSpan& batch : batches) {
+            QStringList names;
+            std::ranges::transform(batch.nodes, std::back_inserter(names), &NodeId::value);
+            together.append(Text::list(names));
+        }
+        return Text::tr("Out at the same time: %1").arg(Text::join(together, "; "));
+    }
     const auto sizeOfBatch = [](const BatchSpan& batch) { return batch.nodes.size(); };
     return Text::tr("Up to %1 nodes are out at once, in %n batches",
                     "Up to %1 nodes are out at once, in %n batch", batches.size())

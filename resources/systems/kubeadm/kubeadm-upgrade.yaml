@@ -21,12 +21,13 @@ stabilisation: $stabilisation
 parameters:
   - {id: version, type: text, title: Version to install, default: latest}
   - {id: stabilisation, type: duration, title: How long a node must stay healthy before the next one starts (at least 10 s), default: 1 min}
-  - {id: batch, type: text, title: "Workers at once, as a number or a percentage", default: "1", example: 10%}
+  - {id: batch, type: text, title: "Workers at once, as a number or a percentage", default: "1", example: 10%,
+     format: ' *([1-9][0-9]{0,5}|([1-9][0-9]?|100) ?%) *'}
 checks: [standard, {id: disk-free, parameters: {bytes-min: 1000000000}}]
 obligations:
-  - {id: plane-drained, title: The node is cordoned}
-  - {id: drained, title: The node is cordoned}
-  - {id: worker-drained, title: The node is cordoned}
+  - {id: plane-drained, title: The node may be cordoned}
+  - {id: drained, title: The node may be cordoned}
+  - {id: worker-drained, title: The node may be cordoned}
 steps:
   - on-nodes:
       steps:

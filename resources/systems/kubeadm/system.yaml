@@ -390,7 +390,7 @@ procedures:
   all:
     source: {document: Kubernetes documentation, section: Safely Drain a Node}
     users: {impact: Pods move to other nodes within their disruption budgets. Clients of an API server that restarts have to reconnect.}
-    obligations: [{id: drained, title: The node is cordoned}]
+    obligations: [{id: drained, title: The node may be cordoned}]
     use: {drain: drain-for-work, resume: end-drain}
     limits: {drain: 1 h}
   restart: {title: "Restart the kubelets, one node at a time"}
