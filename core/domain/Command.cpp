@@ -1,31 +1,32 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/domain/Command.h"
 
-#include <QRegularExpression>
-
 #include <algorithm>
 #include <array>
 
 namespace quorate {
-namespace act {
 namespace {
 
-/// One pass finds what mentionsVariable would for each name, because a plan binds thousands of long
-/// scripts.
-void addMentioned(const QString& text, const Variables& available, Variables& mentioned)
+/// The names after `$` and `${`. No regular expression is used, because a plan of many nodes has
+/// thousands of scripts, and every view of its run asks again.
+std::vector<QStringView> mentionedNames(QStringView text)
 {
     const auto isOfName = [](QChar c) {
         return c == u'_' || (c.unicode() < 128 && c.isLetterOrNumber());
     };
+    std::vector<QStringView> names;
     for (qsizetype at = text.indexOf(u'$'); at >= 0; at = text.indexOf(u'$', at + 1)) {
-        QStringView rest = QStringView(text).sliced(at + 1);
+        QStringView rest = text.sliced(at + 1);
         rest = rest.sliced(rest.startsWith(u'{') ? 1 : 0);
-        const QStringView name(rest.begin(), std::ranges::find_if_not(rest, isOfName));
-        if (const auto found = available.find(name.toString()); found != available.end()) {
-            mentioned.insert(*found);
-        }
+        names.emplace_back(rest.begin(), std::ranges::find_if_not(rest, isOfName));
     }
+    return names;
 }
+
+} // namespace
+
+namespace act {
+namespace {
 
 constexpr std::array<std::pair<const char*, bool Command::*>, 6> kCommandFlags{
     {{"job", &Command::isJob},
@@ -75,7 +76,11 @@ void Command::bind(const Variables& available)
 {
     Variables mentioned;
     for (const QString* text : {&run.text, &check.text, &host}) {
-        addMentioned(*text, available, mentioned);
+        for (const QStringView name : mentionedNames(*text)) {
+            if (const auto found = available.find(name.toString()); found != available.end()) {
+                mentioned.insert(*found);
+            }
+        }
     }
     variables = std::move(mentioned);
 }
@@ -84,8 +89,7 @@ void Command::bind(const Variables& available)
 
 bool mentionsVariable(const QString& text, const QString& name)
 {
-    return text.contains(
-        QRegularExpression(QStringLiteral("\\$\\{?%1\\b").arg(QRegularExpression::escape(name))));
+    return std::ranges::count(mentionedNames(text), QStringView(name)) > 0;
 }
 
 QString variableName(QString id) { return id.replace(u'-', u'_'); }

@@ -15,8 +15,9 @@ std::optional<NodeId> onlyVoter(const ClusterSnapshot& snapshot, const Assessmen
     const auto voter = std::ranges::find_if(assessment.verdicts, [&](const VoterVerdict& one) {
         return kindOf(assessment.kinds, one.node).isVoter;
     });
-    const bool isAlone = assessment.verdicts.size() > 1 && voter != assessment.verdicts.end()
-                         && hasOneVoter(snapshot.identity.rules, assessment.voters, assessment.kinds);
+    const bool isAlone =
+        assessment.verdicts.size() > 1 && voter != assessment.verdicts.end()
+        && hasOneVoter(snapshot.identity.rules, assessment.voters, assessment.kinds);
     return isAlone ? std::optional(voter->node) : std::nullopt;
 }
 

@@ -578,10 +578,10 @@ void RunServiceImpl::pauseIfReadOnly(const RunId& id)
         return;
     }
     const ClusterService* cluster = m_registry.service(entry->row.cluster);
-    const std::vector<run::CommandOffer> offers = driven->second.runner->view().offers;
     if (!cluster || !cluster->status()->readOnly
-        || std::ranges::find(offers, run::RunCommand::Pause, &run::CommandOffer::command)
-               == offers.end()) {
+        || std::ranges::count(driven->second.runner->view().offers, run::RunCommand::Pause,
+                              &run::CommandOffer::command)
+               == 0) {
         return;
     }
     const ClusterId where = entry->row.cluster;

@@ -363,6 +363,7 @@ actions:
       service_runs_program && { ! is_control_plane || api_server_runs "${version%%-*}"; } || echo restart=yes
       list_changes_to "$version" $packages
     run: for_kubeadm updates_download; for_kubelet updates_download
+    parallel: true
   patch-os: {updates: host_updates, run: releasing_crio patch_os $packages}
   pull-images: {run: with_next_kubeadm pull_images, takes-node-away: false, repeatable: true, parallel: true}
   try-images: {run: with_next_kubeadm try_images, takes-node-away: false, repeatable: true, parallel: true}

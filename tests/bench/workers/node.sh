@@ -55,6 +55,16 @@ restart_kubelet() {
 
 case $STAND_IN_NODE in plane-*) return ;; esac
 
+# MARKER. The definition's poll runs once for each version, and later polls get its answers again. Otherwise the polls of
+# all workers would fill this machine. The stand-in for ssh puts this call in front of the poll's commands.
+replay_poll() {
+  read_version
+  marker=$1 answers=$HOST/answers.$installed
+  [ ! -e "$answers" ] || exec sed "s/@MARKER@/$marker/g" "$answers"
+  exec 6>&1 >"$answers.new" 3>&1
+  trap 'sed "s/$marker/@MARKER@/g" "$answers.new" >"$answers"; cat "$answers.new" >&6' EXIT
+}
+
 # Quorate's job.sh is real, and gets these functions too.
 setsid() {
   [ "$1" = nohup ] || exec setsid "$@"
