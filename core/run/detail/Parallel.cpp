@@ -13,6 +13,18 @@ bool runsBeside(const procedure::PlanStep& step, const act::Command& first)
            && step.span == procedure::Span::Nodes;
 }
 
+bool followsStartedStep(const procedure::Plan& plan, const RunState& state,
+                        const act::Command& first)
+{
+    for (int index = state.current - 1; index >= 0 && runsBeside(stepAt(plan, index), first);
+         --index) {
+        if (progressAt(state, index).attempts > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /// Whether the step is going to be sent just as it was planned.
 bool canStartAhead(Flow& flow, const procedure::PlanStep& step)
 {
@@ -39,11 +51,10 @@ void startOnOtherNodes(Flow& flow)
         || flow.progress().attempts > 1) {
         return;
     }
-    for (int index = state.current - 1; index >= 0 && runsBeside(stepAt(plan, index), *first);
-         --index) {
-        if (progressAt(state, index).attempts > 0) {
-            return; // that step has started the others
-        }
+    // With a record of the starts, a later step can start the nodes that had not responded yet.
+    const bool records = state.engine >= EngineVersion::ChecksEarly && flow.guards().records;
+    if (!records && followsStartedStep(plan, state, *first)) {
+        return;
     }
     for (int index = state.current + 1;
          index < std::ssize(plan.steps) && runsBeside(stepAt(plan, index), *first); ++index) {
@@ -53,7 +64,7 @@ void startOnOtherNodes(Flow& flow)
         }
         flow.request(effect::Perform{
             {step.node}, *commandIn(step.act), keyOf(state, step), effect::Perform::kAhead});
-        if (state.engine >= EngineVersion::ChecksEarly && flow.guards().records) {
+        if (records) {
             StepProgress& progress = state.steps[std::size_t(index)];
             progress.state = StepState::Running;
             progress.startedAt = flow.now();
