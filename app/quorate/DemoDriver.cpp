@@ -3,9 +3,9 @@
 
 #include "core/base/VisibleText.h"
 #include "ui/cluster/StateWords.h"
-#include "ui/upgrade/RunPage.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/run/RunPage.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QCheckBox>
 #include <QCoreApplication>

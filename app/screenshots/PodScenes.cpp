@@ -5,7 +5,7 @@
 #include "ui/common/table/TableView.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QAction>
 #include <QApplication>

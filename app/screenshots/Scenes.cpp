@@ -9,7 +9,7 @@
 #include "ui/connect/HostsPage.h"
 #include "ui/shell/AlertsDialog.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QAction>
 #include <QApplication>

@@ -5,10 +5,10 @@
 #include "core/service/run/Rollback.h"
 #include "tests/fixtures/FailedUpgrade.h"
 #include "ui/connect/ConnectDialog.h"
-#include "ui/upgrade/PreflightMessage.h"
-#include "ui/upgrade/TakeOverDialog.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/run/TakeOverDialog.h"
+#include "ui/upgrade/start/PreflightMessage.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QAbstractButton>
 #include <QAction>

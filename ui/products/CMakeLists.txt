@@ -29,8 +29,6 @@ quorate_library(NAME ui_products
     ServiceTables.cpp
     TabbedPane.cpp
     TabbedPane.h
-    UpdatesPage.cpp
-    UpdatesPage.h
     WebServerDialog.cpp
     WebServerDialog.h
   LINKS quorate::ui_cluster quorate::ui_common quorate::service Qt6::Widgets)

@@ -12,7 +12,7 @@
 #include "ui/products/LicencesPage.h"
 #include "ui/products/ReplicationPage.h"
 #include "ui/products/ServicesPage.h"
-#include "ui/products/UpdatesPage.h"
+#include "ui/upgrade/start/UpdatesPage.h"
 
 #include <algorithm>
 

@@ -13,7 +13,7 @@
 #include "ui/shell/MainWindow.h"
 #include "ui/shell/TaskDialog.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <algorithm>
 

@@ -5,11 +5,11 @@
 #include "ui/cluster/Practice.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/PageScroll.h"
-#include "ui/upgrade/MethodChoice.h"
-#include "ui/upgrade/OtherRunPage.h"
-#include "ui/upgrade/RunPage.h"
-#include "ui/upgrade/StartPage.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/run/OtherRunPage.h"
+#include "ui/upgrade/run/RunPage.h"
+#include "ui/upgrade/start/StartPage.h"
+#include "ui/upgrade/wizard/MethodChoice.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QVBoxLayout>
 

@@ -2,9 +2,9 @@
 #include "tests/ui/sandbox/LiveWindow.h"
 
 #include "core/report/Verdict.h"
-#include "ui/upgrade/RunPage.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/run/RunPage.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QCheckBox>
 #include <QDir>

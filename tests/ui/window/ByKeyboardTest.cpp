@@ -4,7 +4,7 @@
 #include "tests/ui/window/WindowFixture.h"
 
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QAccessible>
 #include <QTest>

@@ -15,7 +15,7 @@
 #include "ui/shell/FileKind.h"
 #include "ui/shell/GuideWindow.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QAction>
 #include <QDir>

@@ -7,9 +7,9 @@
 #include "tests/support/TempDir.h"
 #include "ui/common/dialog/WidgetDialogs.h"
 #include "ui/connect/ConnectDialog.h"
-#include "ui/upgrade/RunPage.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/run/RunPage.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QAccessible>
 #include <QMenuBar>

@@ -4,7 +4,7 @@
 
 #include "ui/cluster/NodeActions.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QCheckBox>
 

@@ -6,7 +6,7 @@
 #include "ui/cluster/OverviewFacts.h"
 #include "ui/common/chart/LaneChart.h"
 #include "ui/common/table/TableView.h"
-#include "ui/upgrade/PlanFacts.h"
+#include "ui/upgrade/plan/PlanFacts.h"
 
 namespace quorate::ui {
 namespace {

@@ -5,7 +5,7 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/home/HomeFacts.h"
-#include "ui/upgrade/TakeOverDialog.h"
+#include "ui/upgrade/run/TakeOverDialog.h"
 
 #include <QAbstractButton>
 #include <QDialog>

@@ -9,7 +9,7 @@
 #include "tests/support/TempDir.h"
 #include "ui/cluster/NodeActions.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 namespace quorate::ui {
 namespace {

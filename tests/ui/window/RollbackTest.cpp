@@ -5,9 +5,9 @@
 #include "core/procedure/plan/NoReturn.h"
 #include "core/service/run/Rollback.h"
 #include "tests/fixtures/FailedUpgrade.h"
-#include "ui/upgrade/MethodChoice.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/wizard/MethodChoice.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 namespace quorate::ui {
 namespace {

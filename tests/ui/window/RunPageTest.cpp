@@ -6,12 +6,12 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
-#include "ui/upgrade/PhaseGroups.h"
-#include "ui/upgrade/PlanFacts.h"
-#include "ui/upgrade/ProgressTable.h"
-#include "ui/upgrade/RunPage.h"
-#include "ui/upgrade/RunWords.h"
 #include "ui/upgrade/UpgradePane.h"
+#include "ui/upgrade/plan/PhaseGroups.h"
+#include "ui/upgrade/plan/PlanFacts.h"
+#include "ui/upgrade/run/ProgressTable.h"
+#include "ui/upgrade/run/RunPage.h"
+#include "ui/upgrade/run/RunWords.h"
 
 #include <QAction>
 #include <QApplication>

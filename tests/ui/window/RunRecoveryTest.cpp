@@ -7,12 +7,12 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/QuorumBanner.h"
-#include "ui/upgrade/PlanFacts.h"
-#include "ui/upgrade/ProgressTable.h"
-#include "ui/upgrade/RunPage.h"
-#include "ui/upgrade/RunWords.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/plan/PlanFacts.h"
+#include "ui/upgrade/run/ProgressTable.h"
+#include "ui/upgrade/run/RunPage.h"
+#include "ui/upgrade/run/RunWords.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QAction>
 #include <QLabel>

@@ -7,9 +7,9 @@
 #include "tests/support/TempDir.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/shell/Links.h"
-#include "ui/upgrade/MethodChoice.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/wizard/MethodChoice.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QCheckBox>
 #include <QDateTimeEdit>

@@ -15,7 +15,7 @@
 #include "ui/connect/PromptDialog.h"
 #include "ui/shell/Links.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QAction>
 #include <QComboBox>

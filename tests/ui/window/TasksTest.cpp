@@ -8,7 +8,7 @@
 #include "ui/common/widget/Notices.h"
 #include "ui/shell/TaskDialog.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QAction>
 

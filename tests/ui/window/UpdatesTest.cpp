@@ -5,9 +5,9 @@
 #include "tests/fixtures/UnpatchedEtcd.h"
 #include "ui/common/table/TableView.h"
 #include "ui/products/ProductsPane.h"
-#include "ui/upgrade/OffersCard.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/start/OffersCard.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QTest>
 

@@ -6,7 +6,7 @@
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/upgrade/UpgradePane.h"
-#include "ui/upgrade/UpgradeWizard.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QCheckBox>
 #include <QDateTimeEdit>

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/upgrade/plan/PlanFacts.h"
+#include "ui/upgrade/wizard/UpgradeController.h"
+
+#include <QWidget>
+
+namespace quorate::ui {
+
+class CheckList;
+class CodeView;
+class Fold;
+class TableView;
+class UpdatesCard;
+
+/// The folded sections below a plan's summary.
+class PlanDetails final : public QWidget {
+    Q_OBJECT
+
+public:
+    PlanDetails(const UiContext& context, UpgradeController& controller, QWidget* parent);
+    void refresh();
+    void showChecks();
+
+private:
+    void makeSteps();
+    void refreshCommands();
+
+    const UiContext& m_context;
+    UpgradeController& m_controller;
+    Fold* m_packagesFold = nullptr;
+    UpdatesCard* m_updates = nullptr;
+    Fold* m_checksFold = nullptr;
+    CheckList* m_checks = nullptr;
+    KeyValueList* m_notes = nullptr;
+    Fold* m_stepsFold = nullptr;
+    LaneChart* m_lanes = nullptr;
+    TableView* m_table = nullptr;
+    SnapshotTableModel<StepRow>* m_model = nullptr;
+    CodeView* m_commands = nullptr;
+};
+
+} // namespace quorate::ui

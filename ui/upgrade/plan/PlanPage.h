@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/upgrade/wizard/WizardPages.h"
+
+namespace quorate::ui {
+
+class PlanDetails;
+class ProblemCard;
+struct FileQuestion;
+
+/// A plan's summary and what must be accepted, or else the check that blocks it.
+class PlanPage final : public WizardPage {
+    Q_OBJECT
+
+public:
+    PlanPage(const UiContext& context, UpgradeController& controller, QWidget* parent);
+    void refresh() override;
+    [[nodiscard]] QWidget* toDo() override;
+
+private:
+    QWidget* makeSummary();
+    QLayout* makePapers(QWidget* parent);
+    void refreshBlocker();
+    void refreshWarnings();
+    using Save = std::function<Result<void>(const QString&, const procedure::Plan&)>;
+    void exportPlan(const FileQuestion& question, const Save& save);
+
+    ProblemCard* m_blocker = nullptr;
+    Card* m_summaryCard = nullptr;
+    TextLabel* m_summary = nullptr;
+    KeyValueList* m_facts = nullptr;
+    QVBoxLayout* m_warnings = nullptr;
+    std::vector<service::Consent> m_shownWarnings;
+    QWidget* m_start = nullptr; ///< only for a saved plan
+    QCheckBox* m_pause = nullptr;
+    QLineEdit* m_ticket = nullptr;
+    PlanDetails* m_details = nullptr;
+};
+
+} // namespace quorate::ui

@@ -1,0 +1,297 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/upgrade/run/RunWords.h"
+
+#include "core/domain/ClusterSize.h"
+#include "core/run/InspectionText.h"
+#include "core/run/Unserved.h"
+#include "core/service/run/Rollback.h"
+#include "ui/cluster/ScheduleText.h"
+#include "ui/common/Format.h"
+#include "ui/upgrade/plan/PhaseGroups.h"
+#include "ui/upgrade/run/RunPage.h"
+
+#include <algorithm>
+
+namespace quorate::ui {
+namespace {
+
+/// The present state of the node at which the run has stopped.
+Text stoppedNodeText(const run::RunView& view, const ClusterSnapshot& cluster)
+{
+    if (stoppedBecause(view, "not-whole") || stoppedBecause(view, "service-interrupted")) {
+        return {};
+    }
+    const run::StepView* step = run::currentStep(view);
+    if (step != nullptr && stoppedBecause(view, "gate-refused")) {
+        const bool areReady = std::ranges::all_of(cluster.nodes, [step](const NodeRecord& other) {
+            return other.id == step->node
+                   || (other.isReachable() && other.last->self.state == NodeState::Ready);
+        });
+        return areReady && cluster.nodes.size() > 1
+                   ? Text::tr("The other nodes currently report ready")
+                   : Text();
+    }
+    const bool hasStopped =
+        view.attention && (view.attention->isFailure() || stoppedBecause(view, "node-silent"));
+    const NodeRecord* node =
+        hasStopped && step != nullptr && step->node ? cluster.node(*step->node) : nullptr;
+    if (node == nullptr || !node->attemptedAt) {
+        return {};
+    }
+    if (!node->isReachable()) {
+        return Text::tr("%1 is currently not responding").arg(node->id.value);
+    }
+    if (node->last->self.state == NodeState::NotReady) {
+        return Text::tr("%1 is reachable, but not ready").arg(node->id.value);
+    }
+    const Version& version = node->last->self.version;
+    return version.isNull() ? Text::tr("%1 is currently responding").arg(node->id.value)
+                            : Text::tr("%1 is currently responding, on version %2")
+                                  .arg(node->id.value, version.toString());
+}
+
+QString cleanupStateText(const run::ObligationView& obligation, bool ended)
+{
+    if (obligation.closedAt) {
+        return RunPage::tr("Resolved at %1").arg(clockText(*obligation.closedAt));
+    }
+    return obligation.closesAtStep && !ended
+               ? RunPage::tr("Planned for step %1").arg(obligation.closesAtStep->value.toInt())
+               : RunPage::tr("Pending since %1").arg(clockText(*obligation.openedAt));
+}
+
+QString afterwardsText(const run::RunView& view, bool isAnotherActive)
+{
+    if (view.phase == run::RunPhase::TakenOver) {
+        return RunPage::tr("The new run does the remaining work and any cleanup.");
+    }
+    if (std::ranges::any_of(view.obligations, &run::ObligationView::isOpen)) {
+        return RunPage::tr(
+            "Complete the pending cleanup tasks manually, then mark them as completed.");
+    }
+    if (isAnotherActive && view.phase != run::RunPhase::Succeeded) {
+        return RunPage::tr("A newer run is in progress.");
+    }
+    if (view.nodeOut) {
+        return RunPage::tr("Make sure that %1 returns to service.").arg(view.nodeOut->value);
+    }
+    return view.phase == run::RunPhase::Succeeded ? QString()
+                                                  : RunPage::tr("If any work remains, plan again.");
+}
+
+/// A node that does not come back says why in its status, not in a command's output.
+Text ownErrorOfNode(const run::RunView& view, const service::ClusterStatus& status)
+{
+    const quorum::VoterVerdict* voter =
+        view.nodeOut ? status.assessment.verdictOf(*view.nodeOut) : nullptr;
+    const bool isNews = voter != nullptr && voter->cited && view.attention
+                        && view.attention->isFailure()
+                        && !view.attention->title.english().contains(
+                            voter->cited->text.english().section(u'.', 0, 0));
+    return isNews ? voter->cited->text : Text();
+}
+
+/// The estimate means nothing once a step is overdue.
+QString timeLeftText(const run::RunView& view, TimePoint now)
+{
+    return view.expectedEnd && *view.expectedEnd > now && service::overdueText(view, now).isEmpty()
+               ? RunPage::tr("About %1 left")
+                     .arg(durationText(
+                         std::chrono::ceil<std::chrono::minutes>(*view.expectedEnd - now)))
+               : QString();
+}
+
+} // namespace
+
+bool stoppedBecause(const run::RunView& view, const char* code)
+{
+    return view.attention && view.attention->code == QLatin1String(code);
+}
+
+Text refusedCheckText(const run::RunView& view)
+{
+    return stoppedBecause(view, "gate-refused") ? Text::tr("The latest quorum check failed")
+                                                : Text();
+}
+
+bool canEndAndPlan(const run::RunView& view)
+{
+    return view.attention && (view.attention->isFailure() || view.scheduledFor) && !view.isEnding;
+}
+
+QString runTitleText(const run::RunView& view)
+{
+    QString title = run::shortTitle(view.title).translated();
+    if (isLargeCluster(view.order.size())) { // the page counts the nodes
+        return title;
+    }
+    const std::vector<PhaseGroup> phases = phaseGroups(view.steps);
+    const auto phase = std::ranges::find_if(phases, [&view](const PhaseGroup& group) {
+        return group.isNamed && group.contains(std::size_t(view.stepNumber) - 1);
+    });
+    if (phase != phases.end() && !run::isEnded(view.phase)) { // a node may have several turns
+        return RunPage::tr("%1: phase %2 of %3")
+            .arg(title, QString::number(phase - phases.begin() + 1),
+                 QString::number(phases.size()));
+    }
+    const auto place = std::ranges::find(view.order, view.nodeOut.value_or(NodeId()));
+    return run::isEnded(view.phase) || place == view.order.end() || view.order.size() < 2
+               ? title
+               : RunPage::tr("%1: node %2 of %3")
+                     .arg(title, QString::number(place - view.order.begin() + 1),
+                          QString::number(view.order.size()));
+}
+
+QString runStateText(const run::RunView& view, TimePoint now)
+{
+    if (view.scheduledFor) {
+        return scheduleText(view, now).translated();
+    }
+    if (view.endedAt) {
+        return RunPage::tr("Ended %1").arg(sensibleTimeText(*view.endedAt, now));
+    }
+    const QString noReturn =
+        service::hasReachedNoReturn(view) ? RunPage::tr("Point of no return reached") : QString();
+    if (view.attention) { // a failed installation may still be rolled back
+        return view.attention->isFailure() ? QString() : noReturn;
+    }
+    const run::StepView* step = run::currentStep(view);
+    return dotted(
+        {view.nodesDown.empty() ? QString() : RunPage::tr("Planned outage"), noReturn,
+         timeLeftText(view, now),
+         localTimes(Text::sentences(
+                        {view.sentence, step != nullptr && !step->node ? step->heldUpBy : Text()})
+                        .translated(),
+                    now)});
+}
+
+ProblemCard::Content stopCard(const run::RunView& view, run::StopCause cause, const Text& advice,
+                              const service::ClusterStatus* status, TimePoint now)
+{
+    const run::Attention attention =
+        status != nullptr ? run::attentionNow(view, status->assessment, status->assessedAt)
+                          : view.attention.value_or(run::Attention());
+    if (const Text refused = refusedCheckText(view); !refused.isEmpty()) {
+        cause = {.title = refused, .detail = attention.title};
+    }
+    const bool isGuided = stoppedBecause(view, "manual"); // GuidedStep shows the instructions
+    TextList state{unharmedText(attention)};
+    if (status != nullptr && !isGuided) {
+        state = {attention.unserved ? Text() : service::serviceText(*status),
+                 cause.error.isEmpty() ? stoppedNodeText(view, *status->snapshot) : Text(),
+                 unharmedText(attention)};
+        cause.error = cause.error.isEmpty() ? ownErrorOfNode(view, *status) : cause.error;
+    }
+    cause.title = Text::join({unservedText(attention), cause.title}, ". ");
+    const bool isBad = attention.isFailure() || attention.unserved;
+    return {isBad ? Glyph::Cross : Glyph::Triangle,
+            isBad ? Tone::Bad : Tone::Warn,
+            cause.title.isEmpty() ? markOf(view.phase).word
+                                  : localTimes(cause.title.translated(), now),
+            localTimes(Text::join({cause.detail, cause.error}, "\n").translated(), now),
+            (isGuided ? view.advice : advice).translated(),
+            Text::sentences(state).translated()};
+}
+
+ProblemCard::Content resultCard(const run::RunView& view, bool isAnotherActive, TimePoint now)
+{
+    const StateMark mark = view.phase == run::RunPhase::Cancelled || view.isDoubtful()
+                               ? StateMark{Glyph::Triangle, Tone::Warn, {}}
+                               : markOf(view.phase);
+    return {mark.glyph,
+            mark.tone,
+            view.result().translated(),
+            view.cause.translated(),
+            {},
+            sentences(
+                {localTimes(Text::sentences({view.sentence, view.quorumNotice}).translated(), now),
+                 afterwardsText(view, isAnotherActive)})};
+}
+
+ProblemCard::Content waitCard(const run::RunView& view, TimePoint now)
+{
+    if (!view.advice.isEmpty() || !view.cause.isEmpty()) {
+        return {Glyph::Triangle,
+                Tone::Warn,
+                view.advice.isEmpty() ? markOf(view.phase).word : RunPage::tr("The run is waiting"),
+                view.cause.translated(),
+                {},
+                sentences({view.advice.translated()})};
+    }
+    if (const Text overdue = service::overdueText(view, now); !overdue.isEmpty()) {
+        const run::StepView& step = *run::currentStep(view);
+        const auto limit = step.limitAt;
+        return {.glyph = Glyph::Triangle,
+                .tone = Tone::Warn,
+                .title = overdue.translated(),
+                .quote = step.heldUpBy.translated(),
+                .text = limit ? RunPage::tr("The run waits until %1, and then asks you what to do.")
+                                    .arg(sensibleTimeText(*limit, now))
+                              : QString()};
+    }
+    if (!view.waitsUntil) {
+        return {};
+    }
+    return {Glyph::Info,
+            Tone::Accent,
+            RunPage::tr("The run starts when the maintenance window opens at %1")
+                .arg(sensibleTimeText(*view.waitsUntil, now)),
+            {},
+            RunPage::tr("Keep Quorate running until then."),
+            view.scheduledFor
+                ? RunPage::tr("The cluster is not locked until the start. Quorate then repeats the "
+                              "checks, and does not start if it finds a new problem.")
+                : QString()};
+}
+
+std::vector<KeyValueItem> cleanupItems(const run::RunView& view)
+{
+    std::vector<KeyValueItem> items;
+    for (const run::ObligationView& task : view.obligations) {
+        if (task.isOpen() || (task.openedAt && !isLargeCluster(view.order.size()))) {
+            items.push_back({task.text().translated(),
+                             cleanupStateText(task, run::isEnded(view.phase)), TextStyle::Body,
+                             task.isOpen() ? Tone::Warn : Tone::Muted,
+                             task.isOpen() ? Glyph::Flag : Glyph::None});
+        }
+    }
+    return items;
+}
+
+std::vector<KeyValueItem> runDetails(const run::RunView& view, TimePoint now)
+{
+    const auto timeText = [now](const std::optional<TimePoint>& at) {
+        return at ? sensibleTimeText(*at, now) : QString();
+    };
+    std::vector<KeyValueItem> items{
+        {RunPage::tr("Run"), dotted({view.id.value, view.title.translated()})},
+        {RunPage::tr("Started"),
+         dotted({view.scheduledFor ? QString() : timeText(view.startedAt), view.startedBy})},
+        {RunPage::tr("Latest end"), timeText(view.window.latestEnd)},
+        {RunPage::tr("Stopped"),
+         view.attention ? localTimes(view.attention->title.translated(), now) : QString()},
+        {RunPage::tr("Rollback"),
+         Text::sentences({view.undo, service::noReturnText(view)}).translated()},
+        {RunPage::tr("Take-over"), Text::sentences(view.lineage.notes).translated()}};
+    std::erase_if(items, [](const KeyValueItem& item) { return item.value.isEmpty(); });
+    for (const run::CapturedValue& each : view.values) {
+        items.push_back(
+            {dotted({each.title.translated(), each.node.value_or(NodeId{}).value}), each.value});
+    }
+    for (const KeyValueItem& task : cleanupItems(view)) {
+        items.push_back({RunPage::tr("Cleanup"), dotted({task.key, task.value})});
+    }
+    for (const run::InspectionView& seen : view.inspections) {
+        const bool hasFailed = std::ranges::any_of(seen.checks, &procedure::CheckResult::blocks);
+        if (!hasFailed && isLargeCluster(view.order.size())) { // the report has them
+            continue;
+        }
+        items.push_back({run::titleOf(seen).translated(),
+                         Text::join(run::linesOf(view, seen), ". ").translated(), TextStyle::Body,
+                         hasFailed ? Tone::Warn : Tone::Plain,
+                         hasFailed ? Glyph::Triangle : Glyph::None});
+    }
+    return items;
+}
+
+} // namespace quorate::ui

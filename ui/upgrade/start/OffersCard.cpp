@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/upgrade/start/OffersCard.h"
+
+#include "core/product/UpdateBoard.h"
+#include "core/product/VersionOffers.h"
+#include "core/service/alert/UpdateWatch.h"
+#include "core/service/plan/Patching.h"
+#include "ui/cluster/Practice.h"
+#include "ui/common/dialog/Dialogs.h"
+#include "ui/common/theme/Restyle.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/FlowLayout.h"
+#include "ui/common/widget/Labels.h"
+
+#include <QGridLayout>
+#include <QPushButton>
+
+namespace quorate::ui {
+namespace {
+
+bool isSecurityFix(const UpdateSurvey& hosts, const QString& package, const QString& version)
+{
+    return std::ranges::any_of(hosts, [&](const HostUpdates& host) {
+        return std::ranges::any_of(host.updates, [&](const PackageUpdate& update) {
+            return update.isSecurity && update.name == package && update.to == version;
+        });
+    });
+}
+
+void addVersionOffers(const UpdateSurvey& hosts, std::vector<UpgradeOffer>& offers)
+{
+    for (const product::VersionOffer& offer : product::versionOffers(hosts)) {
+        const Component& component = offer.component;
+        for (const QString& version :
+             {offer.latest(), component.otherSeries.isEmpty() ? offer.beyondSeries() : QString()}) {
+            if (version.isEmpty()) {
+                continue;
+            }
+            offers.push_back(
+                {QStringLiteral("%1 %2 → %3")
+                     .arg(component.title.isEmpty() ? offer.package : component.title.translated(),
+                          offer.installed.first(), version),
+                 version == offer.latest()
+                     ? QString()
+                     : OffersCard::tr("A newer series. Read its release notes first."),
+                 isSecurityFix(hosts, offer.package, version) ? OffersCard::tr("security")
+                                                              : QString(),
+                 OffersCard::tr("Upgrade…"), component.procedure, version});
+        }
+    }
+}
+
+void addPatchOffer(const UpdateSurvey& hosts, const ProcedureId& procedure, TimePoint now,
+                   std::vector<UpgradeOffer>& offers)
+{
+    QSet<QString> packages;
+    QSet<QString> fixes;
+    UpgradeOffer offer{.action = OffersCard::tr("Patch…"), .procedure = procedure};
+    for (const HostUpdates& host : hosts) {
+        for (const PackageUpdate& update : host.withState(PackageUpdate::State::Ready)) {
+            packages.insert(update.name);
+            if (update.isSecurity) {
+                fixes.insert(update.name);
+            }
+        }
+        if (product::needsPatching(host) || !product::doubtAbout(host, now).isEmpty()) {
+            offer.nodes.push_back(host.node);
+        }
+    }
+    const auto reboots = std::ranges::count_if(hosts, &HostUpdates::needsReboot);
+    offer.title =
+        Text::tr("%n operating system updates", "%n operating system update", packages.size())
+            .translated();
+    offer.detail =
+        reboots == 0
+            ? QString()
+            : Text::tr("%n hosts need a reboot", "%n host needs a reboot", reboots).translated();
+    offer.tag = fixes.isEmpty() ? QString() : OffersCard::tr("%1 security").arg(fixes.size());
+    if (packages.isEmpty()) {
+        offer.title = std::exchange(offer.detail, {});
+    }
+    if (!offer.title.isEmpty()) {
+        offers.push_back(offer);
+    }
+}
+
+/// Only the first doubt; the page of the packages has all.
+Text repositoryState(const UpdateSurvey& hosts, bool hasOffers, TimePoint now)
+{
+    if (hosts.empty()) {
+        return Text::tr("The hosts' updates have not been read yet.");
+    }
+    TextList doubts = product::doubtsAbout(hosts, now);
+    TextList passed;
+    for (const product::VersionOffer& offer : product::versionOffers(hosts)) {
+        doubts.append(offer.problem);
+        passed.append(offer.passedOverText(offer.latest()));
+    }
+    doubts.removeAll(Text());
+    return Text::sentences({doubts.isEmpty() && !hasOffers
+                                ? Text::tr("No upgrade or update is available for all hosts")
+                                : doubts.value(0),
+                            Text::sentences(passed), product::patchNews(hosts, now).ageText(now)});
+}
+
+} // namespace
+
+OffersCard::OffersCard(const UiContext& context, QWidget* parent)
+    : QWidget(parent)
+    , m_context(context)
+    , m_card(new Card(context.theme, {}, this))
+    , m_rows(new QWidget(m_card))
+    , m_footer(new QWidget(m_card))
+    , m_state(new TextLabel(context.theme, TextStyle::Body, {}, m_footer, Tone::Muted))
+{
+    (new QVBoxLayout(this))->setContentsMargins(0, 0, 0, 0);
+    (new QVBoxLayout(m_rows))->setContentsMargins(0, 0, 0, 0);
+    m_rows->layout()->setSpacing(context.theme.px(12));
+    layout()->addWidget(m_card);
+    m_card->add(m_rows);
+    m_card->add(m_footer);
+    m_state->setWordWrap(true);
+    auto* row = new QHBoxLayout(m_footer);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(m_state, 1);
+    const auto addLink = [&](const char* name, const QString& title, void (OffersCard::*act)()) {
+        auto* link = new QPushButton(title, m_footer);
+        link->setObjectName(QLatin1String(name));
+        link->setProperty("kind", QStringLiteral("link"));
+        connect(link, &QPushButton::clicked, this, act);
+        row->addWidget(link);
+        return link;
+    };
+    addLink("offerPackagesButton", tr("Packages"), &OffersCard::packagesRequested);
+    m_refresh = addLink("refreshOffersButton", tr("Refresh"), &OffersCard::refreshIndexes);
+    hide();
+}
+
+void OffersCard::showCluster(service::ClusterService* cluster, bool mayStart)
+{
+    if (cluster == nullptr) {
+        hide();
+        return;
+    }
+    const service::StatusPtr status = cluster->status();
+    const TimePoint now = m_context.clock.now();
+    const bool hasRepositories =
+        m_context.updates != nullptr && service::listsUpdates(cluster->platform().capabilities());
+    m_cluster = status->identity.id;
+    std::vector<UpgradeOffer> offers;
+    if (hasRepositories) {
+        const UpdateSurvey& hosts = m_context.updates->of(m_cluster);
+        addVersionOffers(hosts, offers);
+        if (const ProcedureId patch = service::patchProcedureOf(status->identity.system);
+            std::ranges::count(m_context.upgrades.procedures(status->identity.system), patch,
+                               &procedure::Procedure::id)
+            > 0) {
+            addPatchOffer(hosts, patch, now, offers);
+        }
+        std::ranges::stable_sort(offers, {},
+                                 [](const UpgradeOffer& offer) { return offer.tag.isEmpty(); });
+        m_state->setText(m_isRefreshing
+                             ? tr("Refreshing the package indexes…")
+                             : repositoryState(hosts, !offers.empty(), now).translated());
+    } else if (const QString version = practiceVersionOffered(m_context, *cluster);
+               !version.isEmpty()) {
+        offers.push_back({tr("Version %1").arg(version),
+                          tr("A practice package, made on this computer."),
+                          {},
+                          tr("Upgrade…")});
+    }
+    m_card->setTitle(hasRepositories ? tr("Available from the hosts' repositories")
+                                     : tr("Available"));
+    const auto lacksIndex = [now](const HostUpdates& host) {
+        return !product::doubtAbout(host, now).isEmpty();
+    };
+    m_needsRefresh = hasRepositories && offers.empty()
+                     && std::ranges::any_of(m_context.updates->of(m_cluster), lacksIndex);
+    setStyleProperty(*m_refresh, "kind",
+                     m_needsRefresh ? QStringLiteral("primary") : QStringLiteral("link"));
+    m_footer->setVisible(hasRepositories);
+    m_refresh->setEnabled(!status->readOnly && !m_isRefreshing);
+    m_rows->setEnabled(mayStart);
+    m_rows->setVisible(!offers.empty());
+    setVisible(hasRepositories || !offers.empty());
+    setOffers(std::move(offers));
+}
+
+void OffersCard::setOffers(std::vector<UpgradeOffer> offers)
+{
+    if (offers == m_offers) {
+        return;
+    }
+    m_offers = std::move(offers);
+    discardWidgets(*m_rows->layout());
+    for (const UpgradeOffer& offer : m_offers) {
+        m_rows->layout()->addWidget(makeRow(offer, &offer == &m_offers.front()));
+    }
+}
+
+QWidget* OffersCard::makeRow(const UpgradeOffer& offer, bool isFirst)
+{
+    const Theme& theme = m_context.theme;
+    auto* row = new QWidget(m_rows);
+    auto* grid = new QGridLayout(row);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setVerticalSpacing(0);
+    grid->setColumnStretch(0, 1);
+    auto* title = new TextLabel(theme, TextStyle::SentenceStrong, offer.title, row);
+    auto* detail = new TextLabel(theme, TextStyle::Body, offer.detail, row, Tone::Muted);
+    title->setWordWrap(true);
+    detail->setWordWrap(true);
+    detail->setVisible(!offer.detail.isEmpty());
+    grid->addWidget(title, 0, 0, offer.detail.isEmpty() ? 2 : 1, 1);
+    grid->addWidget(detail, 1, 0);
+    if (!offer.tag.isEmpty()) {
+        grid->addWidget(new TagLabel(theme, offer.tag.toUpper(), Tone::Warn, row), 0, 1, 2, 1);
+    }
+    auto* button = new QPushButton(offer.action, row);
+    button->setObjectName(offer.procedure.isEmpty()
+                              ? QStringLiteral("installPracticeButton")
+                              : QLatin1String("install-") + offer.procedure.value);
+    button->setAccessibleDescription(visibleText(offer.title));
+    button->setProperty("kind", isFirst ? QStringLiteral("primary") : QString());
+    connect(button, &QPushButton::clicked, this, [this, offer] { Q_EMIT chosen(offer); });
+    grid->addWidget(button, 0, 2, 2, 1);
+    return row;
+}
+
+void OffersCard::refreshIndexes()
+{
+    m_isRefreshing = true;
+    m_refresh->setEnabled(false);
+    deliver(m_context.upgrades.updates(m_cluster, /*refreshesIndex=*/true), this,
+            [this, cluster = m_cluster](const Result<UpdateSurvey>& hosts) {
+                m_isRefreshing = false;
+                hosts ? m_context.updates->note(cluster, *hosts)
+                      : m_context.dialogs.showError(hosts.error(), [] {});
+            });
+}
+
+} // namespace quorate::ui
