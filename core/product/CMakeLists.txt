@@ -11,6 +11,7 @@ quorate_library(NAME product
     Parity.cpp
     Properties.cpp
     Replication.cpp
+    RepositoryState.cpp
     UpdateBoard.cpp
     VersionOffers.cpp
   LINKS quorate::domain)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/product/UpdateBoard.h"
 
+#include "core/product/RepositoryState.h"
 #include "core/product/VersionOffers.h"
 
 #include <algorithm>
@@ -65,6 +66,9 @@ Text updatesSentence(const UpdateSurvey& hosts, TimePoint now)
                          "%n host has pending updates, including security updates", pending)
                                  : Text::tr("%n hosts have pending updates",
                                             "%n host has pending updates", pending));
+    }
+    if (const Text blocked = blockedFixesText(hosts); !blocked.isEmpty()) {
+        parts.append(blocked);
     }
     if (reboots > 0) {
         parts.append(Text::tr("%n hosts need a reboot", "%n host needs a reboot", reboots));

@@ -11,6 +11,7 @@ quorate_library(NAME quorum
     Membership.cpp
     NodeLabel.cpp
     OnlyVoter.cpp
+    NodeReason.cpp
     Order.cpp
     Problems.cpp
     Rules.cpp

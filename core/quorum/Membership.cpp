@@ -186,6 +186,7 @@ MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
     Cautions cautions(forecast.checks);
     int voters = assessment.voters;
     int ready = assessment.ready;
+    const bool isRejoining = newcomer && newcomer->isHost && newcomer->id == leaving;
     forecast.moments.push_back(momentOf(Text::tr("Now"), voters, ready));
     if (!assessment.proofMissing.isEmpty()) {
         cautions.add(Text::tr("Voters"), Verdict::No,
@@ -200,8 +201,10 @@ MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
         const bool votes = verdict != nullptr && verdict->isCounted;
         voters -= votes ? 1 : 0;
         ready -= votes && isReady ? 1 : 0;
-        forecast.moments.push_back(
-            momentOf(Text::tr("After removing %1").arg(name), voters, ready));
+        forecast.moments.push_back(momentOf(
+            (isRejoining ? Text::tr("While %1 copies the data") : Text::tr("After removing %1"))
+                .arg(name),
+            voters, ready));
         const bool isLearner = std::ranges::count(learners, *leaving, &Learner::id) > 0;
         cautions.decide(
             Text::tr("Membership"), verdict != nullptr || isLearner,
@@ -221,7 +224,7 @@ MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
         checkOtherLearners(cautions, *newcomer, learners, leaving);
         checkNewcomer(cautions, *newcomer, notReadyNames(assessment, itself ? itself : leaving));
         forecast.moments.push_back(
-            momentOf(Text::tr("After adding %1")
+            momentOf((isRejoining ? Text::tr("When %1 is back") : Text::tr("After adding %1"))
                          .arg(newcomer->name.isEmpty() ? newcomer->id.value : newcomer->name),
                      ++voters, ++ready));
     }

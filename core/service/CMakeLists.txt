@@ -24,6 +24,7 @@ quorate_library(NAME service
     alert/CertificateNeeds.cpp
     alert/Courier.cpp
     alert/Dispatcher.cpp
+    alert/DoneWork.cpp
     alert/DueAlerts.cpp
     alert/Metrics.cpp
     alert/NodeNeeds.cpp
@@ -143,6 +144,8 @@ quorate_library(NAME service
     run/DueRun.cpp
     run/Headline.cpp
     run/LeftLeases.cpp
+    run/NodeProgress.cpp
+    run/PlannedWork.cpp
     run/ReportGlue.cpp
     run/Rollback.cpp
     run/RunActivity.cpp
@@ -155,9 +158,11 @@ quorate_library(NAME service
     run/RunServiceImpl.h
     run/Salvage.cpp
     run/StopAdvice.cpp
+    run/StoppedNode.cpp
     run/StoppedRun.cpp
     run/TakeOverOffer.cpp
     run/TakeOvers.cpp
+    run/TimeLeft.cpp
     Services.cpp
     shared/DutyRouter.cpp
     shared/SharedChecks.cpp

@@ -8,6 +8,7 @@
 #include "core/service/alert/Alerts.h"
 #include "core/service/alert/Attention.h"
 #include "core/service/alert/CertificateNeeds.h"
+#include "core/service/alert/DoneWork.h"
 #include "core/service/alert/NodeNeeds.h"
 #include "core/service/alert/PoolWatch.h"
 #include "core/service/alert/Timeline.h"
@@ -52,6 +53,20 @@ Result<void> makeHome(const QString& path)
 
 /// In dependency order; destroyed in reverse.
 struct Services::Parts {
+    /// A good run in the window also ends what a refused command has left undone.
+    void resolveWorkDoneBy(const run::RunView& run) const
+    {
+        ClusterService* cluster = registry->service(run.cluster.id);
+        if (cluster == nullptr || !run::isEnded(run.phase)) {
+            return;
+        }
+        const QString id = workDoneBy(run, *cluster->status(), cluster->platform().definition(),
+                                      updates ? updates->of(run.cluster.id) : UpdateSurvey());
+        if (!id.isEmpty()) {
+            alerts->resolve(id);
+        }
+    }
+
     Parts(std::unique_ptr<store::Store> theStore, std::shared_ptr<const Clock> theClock)
         : clock(std::move(theClock))
         , store(std::move(theStore))
@@ -207,6 +222,9 @@ Alerts& Services::alerts()
                          m_parts->alerts.get(), &Alerts::remind);
         QObject::connect(&runs(), &RunService::runDriven, m_parts->alerts.get(), &Alerts::announce);
         Parts& parts = *m_parts;
+        QObject::connect(
+            &runs(), &RunService::runDriven, parts.alerts.get(),
+            [&parts](const RunViewPtr&, const RunViewPtr& now) { parts.resolveWorkDoneBy(*now); });
         parts.attention->addSource([this](const ClusterId& cluster) {
             return m_parts->alerts && m_parts->alerts->reportsUpdates() ? updates().needs(cluster)
                                                                         : std::vector<Need>();

@@ -10,6 +10,7 @@
 #include "core/domain/ClusterTraits.h"
 #include "core/run/Availability.h"
 #include "core/run/Unserved.h"
+#include "core/service/run/NodeProgress.h"
 #include "core/service/run/Rollback.h"
 #include "core/service/run/StopAdvice.h"
 
@@ -377,6 +378,9 @@ void printStop(Session& session, const run::RunView& view)
 {
     if (view.hasBlockedFix && session.arguments().command() != u"patch") { // its error names them
         print(view.cause);
+    }
+    if (const Text count = service::cancelledCountText(view); !count.isEmpty()) {
+        print(count);
     }
     if (!view.attention) {
         return;

@@ -9,7 +9,7 @@
 #include "core/domain/HostNotes.h"
 #include "core/domain/Workers.h"
 #include "core/platform/feature/Licences.h"
-#include "core/quorum/NodeLabel.h"
+#include "core/quorum/NodeReason.h"
 #include "core/quorum/Service.h"
 #include "core/quorum/Standing.h"
 #include "core/service/run/Headline.h"
@@ -84,7 +84,7 @@ TextList nodeRow(const NodeRecord& record, const service::ClusterStatus& status,
         note = record.error ? note : Text();
     }
     return {record.name.isEmpty() ? record.id.value : record.name,
-            quorum::labelOf(record, verdict, standing).name,
+            quorum::nodeReasonOf(*status.snapshot, assessment, record, verdict).label.name,
             role,
             record.last && !record.last->self.version.isNull() ? versionsOfNode(record.last->self)
                                                                : QStringLiteral("-"),
@@ -115,7 +115,7 @@ void printNodes(const service::ClusterStatus& status, TimePoint now)
                                          : nodeRow(record, status, now));
     }
     printTable({Text::tr("NODE"), Text::tr("STATE"), Text::tr("ROLE"), Text::tr("VERSION"),
-                Text::tr("ADDRESS"), Text::tr("AGE"), Text::tr("NOTE")},
+                Text::tr("ADDRESS"), Text::tr("LAST RESPONSE"), Text::tr("NOTE")},
                rows);
 }
 

@@ -422,6 +422,10 @@ Need stoppedRunNeed(const run::RunView& view, const run::Attention& stop)
                         : code == u"start-missed" ? Text::tr("Start missed: %1")
                                                   : Text::tr("Run needs attention: %1"),
                         run::stopCauseOf(view).text());
+    if (code == u"paused") { // the operator has asked for it
+        need.title = Text::tr("Run paused: %1").arg(run::shortTitle(view.title));
+        need.severity = Severity::Info;
+    }
     // The text identifies the stop, so an outage that comes and goes changes only the title.
     if (stop.unserved) {
         need.title = Text::join({unservedText(stop), need.title}, ". ");

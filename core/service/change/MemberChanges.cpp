@@ -319,6 +319,11 @@ Change changeMembers(const MemberWish& wish, ClusterService& cluster)
     Change change;
     const quorum::MemberForecast forecast = forecastOf(wish, status);
     TextList notes;
+    if (wish.reinitialises()) {
+        notes.append(Text::tr("%1 gets a new copy of the data from the cluster, and is out of "
+                              "service until it has caught up")
+                         .arg(memberName(status, *wish.leaving)));
+    }
     if (wish.via.isEmpty() && wish.leaving && wish.leaving == status.assessment.leader) {
         notes.append(Text::tr("%1 is the leader. The remaining members will elect a new one")
                          .arg(memberName(status, *wish.leaving)));

@@ -23,7 +23,12 @@ enum class AdviceRank : std::uint8_t {
     LastResort
 };
 
-std::vector<systems::Remedy> standardRemedies(const ProcedureId& start)
+bool isDamageToData(const QString& cause)
+{
+    return cause == quorum::kDiverged || cause == u"data-lost" || cause == u"corrupt";
+}
+
+std::vector<systems::Remedy> standardRemedies(const ProcedureId& start, bool isDataDamaged)
 {
     return {
         {Text::tr("Free disk space on {nodes}"),
@@ -55,7 +60,9 @@ std::vector<systems::Remedy> standardRemedies(const ProcedureId& start)
          Text::tr("{detail}. Check the service and the connection's settings."),
          {kCannotAsk}},
         {Text::tr("Read the service's log on {nodes}"),
-         Text::tr("{detail}. A node that has just started or rejoined may only need time."),
+         isDataDamaged
+             ? Text::layout("{detail}.")
+             : Text::tr("{detail}. A node that has just started or rejoined may only need time."),
          {causes::kUnhealthy}}};
 }
 
@@ -99,6 +106,8 @@ WayOut adviceOn(const Cause& cause, const systems::Remedy& remedy,
             text = text.with(condition, nodesOfCause(found.at(condition)));
         }
         return text.with(QStringLiteral("nodes"), nodesOfCause(cause))
+            .with(QStringLiteral("node"),
+                  cause.nodes.empty() ? QStringLiteral("NODE") : cause.nodes.front().value)
             .with(QStringLiteral("detail"), cause.detail);
     };
     return {.title = filled(remedy.title),
@@ -108,6 +117,14 @@ WayOut adviceOn(const Cause& cause, const systems::Remedy& remedy,
 }
 
 } // namespace
+
+std::optional<NodeId> damagedMemberOf(const WayOut& way)
+{
+    if (!isDamageToData(way.cause.id) || !way.procedure.isEmpty() || way.cause.nodes.empty()) {
+        return std::nullopt;
+    }
+    return way.cause.nodes.front();
+}
 
 ProcedureId startProcedureOf(const SystemKind& system)
 {
@@ -119,7 +136,9 @@ std::vector<WayOut> adviceFor(const ClusterStatus& status, const systems::Defini
     const std::map<QString, Cause> found = causesIn(status);
     const auto isPresent = [&found](const QString& id) { return found.contains(id); };
     std::vector<systems::Remedy> remedies = definition.recovery;
-    std::ranges::copy_if(standardRemedies(startProcedureOf(status.identity.system)),
+    const bool isDataDamaged =
+        std::ranges::any_of(found, [](const auto& each) { return isDamageToData(each.first); });
+    std::ranges::copy_if(standardRemedies(startProcedureOf(status.identity.system), isDataDamaged),
                          std::back_inserter(remedies), [&](const systems::Remedy& standard) {
                              return standard.procedure.isEmpty()
                                     || std::ranges::count(definition.recovery, standard.procedure,

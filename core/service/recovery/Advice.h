@@ -22,6 +22,9 @@ struct WayOut {
     bool operator==(const WayOut&) const = default;
 };
 
+/// The member whose lost or damaged data this advice is about, unless a procedure deals with that.
+[[nodiscard]] std::optional<NodeId> damagedMemberOf(const WayOut& way);
+
 /// The standard procedure that starts stopped nodes.
 [[nodiscard]] ProcedureId startProcedureOf(const SystemKind& system);
 

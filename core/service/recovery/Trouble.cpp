@@ -3,6 +3,8 @@
 
 #include "core/quorum/Service.h"
 #include "core/service/alert/Attention.h"
+#include "core/service/run/Headline.h"
+#include "core/service/run/PlannedWork.h"
 #include "core/service/team/OtherRuns.h"
 
 #include <algorithm>
@@ -69,6 +71,7 @@ bool isExplainedByWork(const ClusterService& cluster, const RunService& runs, Ti
                           || (other && !other->needsPerson());
     return isAtWork
            && (isPlannedTrouble(cluster, runs, now)
+               || isInPlannedOutage(*status, activeRunOf(runs, *status))
                || (status->assessment.service.problems.size() == 1
                    && status->assessment.service.headline.isEmpty()));
 }

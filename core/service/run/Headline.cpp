@@ -6,6 +6,7 @@
 #include "core/quorum/LostSight.h"
 #include "core/quorum/Service.h"
 #include "core/run/Unserved.h"
+#include "core/service/run/PlannedWork.h"
 #include "core/service/team/OtherRuns.h"
 
 #include <algorithm>
@@ -154,6 +155,13 @@ Headline headlineOf(const ClusterStatus& status, const RunViewPtr& active)
     const quorum::Assessment& now = status.assessment;
     const ClusterState state = overallState(now);
     const Text work = workWarning(status, active);
+    const bool isSplit = hasProblem(now, quorum::kTwoOwners);
+    if ((state == ClusterState::Lost || state == ClusterState::Unknown) && !isSplit
+        && !isNotInstalled(now) && isInPlannedOutage(status, active)) {
+        return {ClusterState::AtRisk, serviceText(status),
+                Text::sentences({Text::tr("This is the planned outage of the run in progress"),
+                                 otherWorkWarning(status)})};
+    }
     if (isBeyondCounting(now)) {
         return {state, now.sentence.head, Text::sentences({work, now.sentence.rest})};
     }

@@ -185,9 +185,13 @@ bool offersRollback(const UpgradeService& upgrades, const run::RunView& view)
         || (!run::isEnded(view.phase) && view.phase != run::RunPhase::Paused)) {
         return false;
     }
-    const auto used =
-        view.isUpgrade ? std::nullopt : procedureCalled(upgrades, view.cluster.system, view.method);
-    return view.isUpgrade || (used && !used->rollback.value.isEmpty());
+    return view.isUpgrade || hasRollbackProcedure(upgrades, view);
+}
+
+bool hasRollbackProcedure(const UpgradeService& upgrades, const run::RunView& view)
+{
+    const auto used = procedureCalled(upgrades, view.cluster.system, view.method);
+    return !view.rollsBack.isEmpty() || (used && !used->rollback.isEmpty());
 }
 
 Result<PlanRequest> rollbackRequest(const RunService& runs, const UpgradeService& upgrades,

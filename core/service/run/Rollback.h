@@ -29,4 +29,7 @@ namespace quorate::service {
 /// rollback, the oldest first.
 void applyRollback(run::RunSummary& upgrade, const run::RunSummary& rollback);
 
+/// Whether the run's procedure has a rollback at all, or the run is one itself.
+[[nodiscard]] bool hasRollbackProcedure(const UpgradeService& upgrades, const run::RunView& view);
+
 } // namespace quorate::service

@@ -2,6 +2,7 @@
 #include "core/service/run/StopAdvice.h"
 
 #include "core/base/TimeWords.h"
+#include "core/service/run/TimeLeft.h"
 
 namespace quorate::service {
 namespace {
@@ -53,16 +54,26 @@ StopAdvice adviceOnStop(const run::RunView& view, const run::StopCause& cause, b
 
 Text overdueText(const run::RunView& view, TimePoint now)
 {
-    constexpr Millis kOverdueAfter = Seconds(30);
+    static constexpr Millis kOverdueAfter = Seconds(30);
     const run::StepView* step = run::currentStep(view);
     if (step == nullptr || view.attention) {
         return {};
     }
     const Millis spent = now - step->busySince.value_or(now);
-    return spent > step->expected + std::max(step->expected / 2, kOverdueAfter)
-               ? Text::tr("This step is slower than expected: %1 instead of %2")
-                     .arg(durationWords(spent), durationWords(step->expected))
-               : Text();
+    const auto isLongerThan = [spent](Millis usual) {
+        return spent > usual + std::max(usual / 2, kOverdueAfter);
+    };
+    if (!isLongerThan(step->expected)) {
+        return {};
+    }
+    // The plan's figure may be a guess, so only a measured one is named.
+    const std::optional<Millis> measured = measuredTimeOf(view, *step);
+    if (!measured) {
+        return Text::tr("This step has been running for %1").arg(durationWords(spent));
+    }
+    return isLongerThan(*measured) ? Text::tr("This step is slower than before: %1 instead of %2")
+                                         .arg(durationWords(spent), durationWords(*measured))
+                                   : Text();
 }
 
 } // namespace quorate::service

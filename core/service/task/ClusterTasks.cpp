@@ -56,6 +56,13 @@ std::vector<systems::Task> tasksOf(ClusterService& cluster, const UpgradeService
     return tasks;
 }
 
+systems::Task restartTaskOf(ClusterService& cluster, const UpgradeService& upgrades)
+{
+    const std::vector<systems::Task> tasks = tasksOf(cluster, upgrades);
+    const auto found = std::ranges::find(tasks, QStringLiteral("node-restart"), &systems::Task::id);
+    return found == tasks.end() ? systems::Task() : *found;
+}
+
 NodeId chosenNode(const systems::TaskSpec& task, const TaskValues& values)
 {
     const auto input = std::ranges::find_if(task.inputs, systems::namesNode);

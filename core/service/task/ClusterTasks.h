@@ -32,4 +32,8 @@ using TaskValues = std::map<QString, QString>; ///< by the ID of an input
 [[nodiscard]] Result<PlanRequest> requestFor(const systems::Task& task, PlanRequest request,
                                              const ClusterStatus& status);
 
+/// The task that restarts the service on one node. Its procedure, if it has one, restarts all nodes
+/// unless some are chosen. It has no method if the system cannot restart.
+[[nodiscard]] systems::Task restartTaskOf(ClusterService& cluster, const UpgradeService& upgrades);
+
 } // namespace quorate::service

@@ -206,7 +206,7 @@ recovery:
     procedure: etcd-restart
   - title: Reinitialise the damaged member
     text: >-
-      While the others have quorum, use Nodes > Members or "quoratectl member reinitialise NODE". Its data is moved aside, and it
+      While the others have quorum, use Nodes > Members or "quoratectl member reinitialise {node}". Its data is moved aside, and it
       gets a copy from the leader. Never restore a snapshot on one member alone.
     when: [diverged, data-lost, corrupt]
   - title: Restore a snapshot

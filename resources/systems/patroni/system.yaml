@@ -451,7 +451,7 @@ recovery:
     when: [lock-expired]
     if: [no-owner]
   - title: Reinitialise a replica that cannot follow the primary
-    text: Use Nodes > Members or "quoratectl member reinitialise HOST". It needs a running primary, and replaces the replica's data.
+    text: Use Nodes > Members or "quoratectl member reinitialise {node}". It needs a running primary, and replaces the replica's data.
     when: [diverged, not-ready]
     if: [owner-ready]
 
