@@ -4,6 +4,7 @@ quorate_library(NAME scenes
   SOURCES
     CertificateScenes.cpp
     MeteringScenes.cpp
+    NodeScenes.cpp
     PodScenes.cpp
     ProductScenes.cpp
     Scenes.cpp

@@ -186,7 +186,7 @@ QWidget* pendingUpdates(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     stage = std::make_unique<Stage>(theme, fleet(fixtures::runningEtcd()));
     fixtures::offerUpdates(stage->clusters.at(0), stage->upgrades);
-    showPage(*stage, "Updates");
+    stage->window->links().followLink(QStringLiteral("updates"));
     return stage->window.get();
 }
 

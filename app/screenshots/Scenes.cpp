@@ -501,7 +501,7 @@ std::vector<Scene> catalogue()
                           return stage->window->findChild<QDialog*>();
                       }});
     for (auto part : {runScenes(), certificateScenes(), podScenes(), productScenes(),
-                      troubleScenes(), meteringScenes(), sshScenes()}) {
+                      troubleScenes(), meteringScenes(), sshScenes(), nodeScenes()}) {
         std::ranges::move(part, std::back_inserter(scenes));
     }
     return scenes;

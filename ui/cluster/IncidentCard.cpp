@@ -2,8 +2,10 @@
 #include "ui/cluster/IncidentCard.h"
 
 #include "core/run/StopCause.h"
+#include "core/service/change/MemberChanges.h"
 #include "ui/cluster/OverviewFacts.h"
 #include "ui/cluster/RecoveryQuestion.h"
+#include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Notices.h"
@@ -86,9 +88,12 @@ bool IncidentCard::showStoppedRun(const service::ClusterStatus& status,
     BarActions actions = actionsFor(ways);
     actions.push_back(linkAction(isOwn ? QLatin1String("run:") + view->id.value : need->target,
                                  need->action.translated(), BarAction::Rank::Primary));
+    const StateMark wait = need->severity == Severity::Info
+                               ? StateMark{Glyph::Pause, Tone::Accent, {}}
+                               : StateMark{Glyph::Triangle, Tone::Warn, {}};
     m_card->setContent(
-        {hasFailed ? Glyph::Cross : Glyph::Triangle,
-         hasFailed ? Tone::Bad : Tone::Warn,
+        {hasFailed ? Glyph::Cross : wait.glyph,
+         hasFailed ? Tone::Bad : wait.tone,
          need->title.translated(),
          cause.error.translated(),
          {},
@@ -121,6 +126,11 @@ void IncidentCard::showTrouble(service::ClusterService& cluster,
         actions.front().rank = Primary;
     } else if (!ways.empty() && way.cause.id != service::causes::kRunStopped) {
         actions.erase(actions.begin()); // the card says it all
+    }
+    if (const auto damaged = service::damagedMemberOf(way);
+        damaged && service::memberOffers(cluster).reinitialises) {
+        actions.push_back(linkAction(QLatin1String("reinitialise:") + damaged->value,
+                                     tr("Reinitialise %1…").arg(damaged->value), Primary));
     }
     if (node != nullptr && status->practice && !node->isReachable()) {
         actions.push_back(linkAction(QLatin1String("power:on:") + node->id.value,

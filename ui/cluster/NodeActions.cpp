@@ -55,6 +55,27 @@ bool isDoneByTask(const Act& act, const platform::Capabilities& able)
                          [&act](const systems::TaskSpec& task) { return task.id == actName(act); });
 }
 
+/// What rules out every change; empty if nothing does.
+QString whyNoChange(const service::ClusterService* cluster, bool hasTarget,
+                    const platform::Capabilities& able)
+{
+    if (cluster == nullptr || !hasTarget) {
+        return NodeActions::tr("Select a node first");
+    }
+    if (cluster->status()->readOnly) {
+        return NodeActions::tr("Read-only mode is on. Turn it off in the Cluster menu");
+    }
+    const auto lease = platform::leaseRefusal(able);
+    return lease ? lease->message.translated() : QString();
+}
+
+void setObstacle(QAction& action, const QString& reason)
+{
+    action.setEnabled(reason.isEmpty());
+    action.setToolTip(visibleText(reason));
+    action.setStatusTip(visibleText(reason));
+}
+
 /// The title of a failed quorum check.
 QString refusalTitle(const service::ActPreview& preview)
 {
@@ -97,15 +118,22 @@ NodeActions::NodeActions(const UiContext& context, QObject* parent)
 {
     m_heading->setObjectName(QStringLiteral("nodeHeading"));
     m_heading->setEnabled(false);
-    addAction(QStringLiteral("cordonAction"), tr("&Cordon…"), act::Cordon{});
-    addAction(QStringLiteral("drainAction"), tr("&Drain…"), act::Drain{});
-    addAction(QStringLiteral("resumeAction"), tr("&Return to service…"), act::Resume{});
-    addAction(QStringLiteral("rebootAction"), tr("Re&boot…"), act::Reboot{});
-    addAction(QStringLiteral("shutdownAction"), tr("&Shut down…"), act::Shutdown{});
-    addAction(QStringLiteral("clearLogsAction"), tr("Clear lo&gs…"), act::ClearLogs{});
-    m_stopWaiting = new QAction(this);
-    m_stopWaiting->setObjectName(QStringLiteral("stopWaitingAction"));
-    connect(m_stopWaiting, &QAction::triggered, this, [this] {
+    const auto addAct = [this](const char* name, const QString& text, const Act& act) {
+        m_actions.append(makeAction(name, text, [this, act] { trigger(act); }));
+        m_acts.emplace_back(m_actions.last(), act);
+    };
+    m_restart = makeAction("restartAction", tr("Res&tart…"),
+                           [this] { Q_EMIT linkChosen(taskLink(m_restartTask.id, m_node)); });
+    m_restartAll = makeAction("restartAllAction", tr("Restart &all nodes…"),
+                              [this] { Q_EMIT linkChosen(QStringLiteral("restart")); });
+    addAct("cordonAction", tr("&Cordon…"), act::Cordon{});
+    addAct("drainAction", tr("&Drain…"), act::Drain{});
+    addAct("resumeAction", tr("&Return to service…"), act::Resume{});
+    m_actions.append(m_restart);
+    addAct("rebootAction", tr("Re&boot…"), act::Reboot{});
+    addAct("shutdownAction", tr("&Shut down…"), act::Shutdown{});
+    addAct("clearLogsAction", tr("Clear lo&gs…"), act::ClearLogs{});
+    m_stopWaiting = makeAction("stopWaitingAction", {}, [this] {
         if (m_cluster != nullptr) {
             (void)m_cluster->stopWaiting(NodeId{m_node}); // a finished act reports its own end
         }
@@ -118,13 +146,13 @@ NodeActions::NodeActions(const UiContext& context, QObject* parent)
 
 const QList<QAction*>& NodeActions::doors() const { return m_doors->actions(); }
 
-void NodeActions::addAction(const QString& name, const QString& text, const Act& act)
+QAction* NodeActions::makeAction(const char* name, const QString& text,
+                                 const std::function<void()>& run)
 {
     auto* action = new QAction(text, this);
-    action->setObjectName(name);
-    connect(action, &QAction::triggered, this, [this, act] { trigger(act); });
-    m_actions.append(action);
-    m_acts.push_back(act);
+    action->setObjectName(QLatin1String(name));
+    connect(action, &QAction::triggered, this, run);
+    return action;
 }
 
 void NodeActions::setCluster(service::ClusterService* cluster)
@@ -189,11 +217,8 @@ void NodeActions::loseNode()
 
 QString NodeActions::whyNot(const Act& act, const platform::Capabilities& able) const
 {
-    if (m_cluster == nullptr || m_node.isEmpty()) {
-        return tr("Select a node first");
-    }
-    if (m_cluster->status()->readOnly) {
-        return tr("Read-only mode is on. Turn it off in the Cluster menu");
+    if (m_cluster == nullptr || m_node.isEmpty() || m_cluster->status()->readOnly) {
+        return whyNoChange(m_cluster, !m_node.isEmpty(), able);
     }
     if (const auto found = able.forbidden.find(actName(act)); found != able.forbidden.end()) {
         return found->second.translated();
@@ -202,8 +227,22 @@ QString NodeActions::whyNot(const Act& act, const platform::Capabilities& able) 
         return tr(
             "Quorate cannot perform this action on this cluster. Perform it on the node itself");
     }
-    const auto lease = platform::leaseRefusal(able);
-    return lease ? lease->message.translated() : QString();
+    return whyNoChange(m_cluster, true, able);
+}
+
+void NodeActions::refreshRestart(const platform::Capabilities& able)
+{
+    if (std::exchange(m_definition, able.definition) != able.definition) {
+        m_restartTask = able.definition ? service::restartTaskOf(*m_cluster, m_context.upgrades)
+                                        : systems::Task();
+    }
+    m_restart->setVisible(m_restartTask.hasMethod());
+    m_restartAll->setVisible(!m_restartTask.procedure.isEmpty());
+    for (QAction* action : {m_restart, m_restartAll}) {
+        const bool hasTarget = action == m_restartAll || !m_node.isEmpty();
+        setObstacle(*action, whyNoChange(m_cluster, hasTarget, able));
+        action->setData(action->isVisible());
+    }
 }
 
 void NodeActions::refreshEnabled()
@@ -211,15 +250,11 @@ void NodeActions::refreshEnabled()
     m_heading->setText(m_node.isEmpty() ? tr("No node selected") : captionOf(nodeName()));
     const platform::Capabilities able =
         m_cluster != nullptr ? m_cluster->platform().capabilities() : platform::Capabilities{};
-    for (qsizetype index = 0; index < static_cast<qsizetype>(m_acts.size()); ++index) {
-        const Act& act = m_acts[static_cast<size_t>(index)];
-        const QString reason = visibleText(whyNot(act, able));
-        m_actions[index]->setData(able.acts.empty() || able.can(act) || able.isByHand(act)
-                                  || isDoneByTask(act, able)
-                                  || able.forbidden.contains(actName(act)));
-        m_actions[index]->setEnabled(reason.isEmpty());
-        m_actions[index]->setToolTip(reason);
-        m_actions[index]->setStatusTip(reason);
+    for (const auto& [action, act] : m_acts) {
+        const bool isOffered =
+            able.can(act) || isDoneByTask(act, able) || able.forbidden.contains(actName(act));
+        action->setData(able.acts.empty() || able.isByHand(act) || isOffered);
+        setObstacle(*action, whyNot(act, able));
         const bool isRare =
             std::holds_alternative<act::Cordon>(act) || std::holds_alternative<act::ClearLogs>(act);
         // Only some platforms have the rare acts, and a system definition has only its own.
@@ -227,9 +262,9 @@ void NodeActions::refreshEnabled()
             isRare
             || (m_cluster != nullptr
                 && quorate::factsOf(m_cluster->status()->identity.platform).offersTasks);
-        m_actions[index]->setVisible(!isOptional || able.can(act) || isDoneByTask(act, able)
-                                     || able.forbidden.contains(actName(act)));
+        action->setVisible(!isOptional || isOffered);
     }
+    refreshRestart(able);
     refreshStop();
     if (!able.forbidden.empty()) {
         askRightsAgain();

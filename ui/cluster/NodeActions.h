@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/service/cluster/ClusterService.h"
+#include "core/system/Tasks.h"
 #include "ui/common/theme/Theme.h"
 #include "ui/context/UiContext.h"
 
@@ -16,11 +17,12 @@ namespace quorate::ui {
 
 class NodeDoorActions;
 
-/// Actions on one node: cordon, drain, resume, reboot, shut down, clear logs. Asks the gate, then
-/// shows its sentence in a confirmation or explains the refusal. Sends nothing until confirmed. An
-/// act done by hand is watched until it is done or the user stops waiting; the same stop action
-/// also stops a drain if the platform can. Acts that the cluster's rules or platform deny this user
-/// are disabled, with the reason. Has no widgets, so tests can drive it with scripted dialogs.
+/// Actions on one node: cordon, drain, resume, restart, reboot, shut down, clear logs. Asks the
+/// gate, then shows its sentence in a confirmation or explains the refusal. Sends nothing until
+/// confirmed. An act done by hand is watched until it is done or the user stops waiting; the same
+/// stop action also stops a drain if the platform can. Acts that the cluster's rules or platform
+/// deny this user are disabled, with the reason. Has no widgets, so tests can drive it with
+/// scripted dialogs.
 class NodeActions final : public QObject {
     Q_OBJECT
 
@@ -41,6 +43,8 @@ public:
     /// disabled action has the reason in its tool tip. data() is false if the act can be neither
     /// performed nor watched from here.
     [[nodiscard]] const QList<QAction*>& actions() const { return m_actions; }
+    /// Opens the plan of a rolling restart. Hidden unless the system has one.
+    [[nodiscard]] QAction* restartAll() const { return m_restartAll; }
     /// The node's doors, where available: web console, SSH, logs.
     [[nodiscard]] const QList<QAction*>& doors() const;
     /// A disabled menu heading that names the node.
@@ -57,7 +61,8 @@ Q_SIGNALS:
     void logsChosen(const quorate::NodeId& node);
 
 private:
-    void addAction(const QString& name, const QString& text, const Act& act);
+    QAction* makeAction(const char* name, const QString& text, const std::function<void()>& run);
+    void refreshRestart(const platform::Capabilities& able);
     void onStatusChanged();
     void refreshEnabled();
     void refreshStop();
@@ -77,7 +82,11 @@ private:
     QAction* m_heading = nullptr;
     NodeDoorActions* m_doors = nullptr;
     QList<QAction*> m_actions;
-    std::vector<Act> m_acts; ///< parallel to m_actions, without the stop action
+    std::vector<std::pair<QAction*, Act>> m_acts;
+    QAction* m_restart = nullptr;
+    QAction* m_restartAll = nullptr;
+    systems::DefinitionPtr m_definition; ///< that `m_restartTask` comes from
+    systems::Task m_restartTask;
     QAction* m_stopWaiting = nullptr;
     QString m_told; ///< last progress message reported while waiting
     std::optional<TimePoint> m_rightsAskedAt;

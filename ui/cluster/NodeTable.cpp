@@ -6,6 +6,7 @@
 #include "core/domain/Figures.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/domain/Workers.h"
+#include "core/quorum/NodeReason.h"
 #include "core/system/Definition.h"
 #include "ui/common/Format.h"
 
@@ -77,7 +78,9 @@ void showAnswer(const service::ClusterStatus& status, const NodeRecord& record,
     const quorum::Standing standing =
         verdict != nullptr ? quorum::Standing::Member
                            : quorum::standingOf(*status.snapshot, status.assessment, record);
-    row.state = markOf(record, verdict, standing);
+    const auto reason = quorum::nodeReasonOf(*status.snapshot, status.assessment, record, verdict);
+    row.state = markOf(reason.label);
+    row.reason = reason.detail.translated().simplified();
     row.stateDetail = verdict != nullptr ? localTimes(verdict->text.translated(), now) : QString();
     row.address = record.address;
     if (record.last) {
@@ -191,7 +194,10 @@ std::vector<NodeColumn> identityColumns()
              [](const NodeRow& row) { return row.leader ? Glyph::Star : Glyph::None; }});
     columns.push_back(
         {.info = {.id = QStringLiteral("state"), .title = QObject::tr("State"), .stretch = true},
-         .text = [](const NodeRow& row) { return row.state.word; },
+         .text =
+             [](const NodeRow& row) {
+                 return dotted({row.state.word, row.reason});
+             },
          .sortValue = [](const NodeRow& row) { return QVariant(static_cast<int>(row.state.tone)); },
          .tone = [](const NodeRow& row) { return row.state.tone; },
          .glyph = [](const NodeRow& row) { return row.state.glyph; },
@@ -267,7 +273,7 @@ void addFigureColumns(std::vector<NodeColumn>& columns)
              }});
     columns.push_back(
         {.info = {.id = QStringLiteral("age"),
-                  .title = QObject::tr("Age"),
+                  .title = QObject::tr("Last response"),
                   .numeric = true,
                   .ageing = true},
          .text =

@@ -15,6 +15,7 @@ struct NodeRow {
     QString name;
     bool leader = false;
     StateMark state;
+    QString reason;      ///< why it is not ready, in the words of the node or its connection
     QString stateDetail; ///< the verdict's sentence: the tool tip
     QString role;        ///< "voter, leader"
     Version version;

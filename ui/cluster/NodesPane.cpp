@@ -3,6 +3,7 @@
 
 #include "core/base/VisibleText.h"
 #include "core/domain/PlatformFacts.h"
+#include "core/quorum/NodeReason.h"
 #include "core/quorum/Service.h"
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/NodeChoice.h"
@@ -59,7 +60,8 @@ std::vector<KeyValueItem> stateFactsOf(const service::ClusterStatus& status,
     const quorum::VoterVerdict* verdict = status.assessment.verdictOf(record.id);
     const quorum::Standing standing =
         quorum::standingOf(*status.snapshot, status.assessment, record);
-    const StateMark mark = markOf(record, verdict, standing);
+    const StateMark mark =
+        markOf(quorum::nodeReasonOf(*status.snapshot, status.assessment, record, verdict).label);
     QString noVote = standing == quorum::Standing::NotMember
                          ? NodesPane::tr("The cluster does not list this node as a member")
                          : NodesPane::tr("This node is not a voter");
@@ -238,7 +240,10 @@ NodesPane::NodesPane(const UiContext& context, NodeActions& actions, QWidget* pa
     column->setSpacing(theme.px(12));
     m_filter = new FilterBar(theme, this);
     m_filter->setPlaceholder(tr("Filter nodes"));
-    column->addWidget(m_filter);
+    auto* top = new QHBoxLayout;
+    top->addWidget(m_filter, 1);
+    top->addWidget(makeActionButton(actions.restartAll(), this));
+    column->addLayout(top);
 
     auto* row = new AdaptiveRow(theme, 640, this);
     auto* tableCard = new Card(theme, {}, row, Card::Padding::Flush);

@@ -70,8 +70,9 @@ void TaskBar::readTasks()
     }
     m_tasks = definition ? service::tasksOf(*m_cluster, m_context.upgrades)
                          : std::vector<systems::Task>();
-    std::erase_if(m_tasks, [](const systems::Task& task) { // the node's own menu has these two
-        return !task.hasMethod() || task.id == u"reboot" || task.id == u"shutdown";
+    std::erase_if(m_tasks, [](const systems::Task& task) { // the node's own menu has these
+        return !task.hasMethod() || task.id == u"reboot" || task.id == u"shutdown"
+               || task.id == u"node-restart";
     });
     rebuild();
 }

@@ -216,14 +216,19 @@ QWidget* MembersPage::makeButtons()
     m_replace = add(tr("Replace…"), "replaceMemberButton");
     m_remove = add(tr("Remove…"), "removeMemberButton");
     m_join = add(tr("Add to cluster…"), "joinMemberButton");
-    connect(m_reinitialise, &QPushButton::clicked, this, [this] {
-        askFor({wish().leaving, service::hostCandidate(m_table->chosenId())});
-    });
+    connect(m_reinitialise, &QPushButton::clicked, this,
+            [this] { reinitialise(NodeId{m_table->chosenId()}); });
     connect(m_join, &QPushButton::clicked, this,
             [this] { service::memberOffers(*cluster()).addsHosts ? askHost({}) : askFor(wish()); });
     connect(m_remove, &QPushButton::clicked, this, [this] { askFor(wish()); });
     connect(m_replace, &QPushButton::clicked, this, &MembersPage::askReplacement);
     return bar;
+}
+
+void MembersPage::reinitialise(const NodeId& member)
+{
+    m_table->selectId(member.value);
+    askFor({member, service::hostCandidate(member.value)});
 }
 
 QWidget* MembersPage::makeForecast()

@@ -37,6 +37,7 @@ class MembersPage final : public Pane {
 
 public:
     MembersPage(const UiContext& context, QWidget* parent);
+    void reinitialise(const NodeId& member); ///< checks it, and asks for a confirmation
 
 protected:
     void refresh() override;

@@ -12,7 +12,6 @@
 #include "ui/products/LicencesPage.h"
 #include "ui/products/ReplicationPage.h"
 #include "ui/products/ServicesPage.h"
-#include "ui/upgrade/start/UpdatesPage.h"
 
 #include <algorithm>
 
@@ -30,11 +29,6 @@ bool replicates(service::ClusterService* cluster)
     };
     return cluster != nullptr && !quorate::factsOf(cluster->status()->identity.platform).offersTasks
            && std::ranges::any_of(cluster->status()->snapshot->nodes, runsIt);
-}
-
-bool hasUpdates(service::ClusterService* cluster)
-{
-    return cluster != nullptr && service::listsUpdates(cluster->platform().capabilities());
 }
 
 } // namespace
@@ -62,13 +56,12 @@ ProductsPane::ProductsPane(const UiContext& context, QWidget* parent)
     addPage("replicationPage", tr("Replication"), new ReplicationPage(context, this), replicates,
             "replication");
     addPage("licencesPage", tr("Licences"), licences, offers<platform::Licences>, "licences");
-    addPage("updatesPage", tr("Updates"), new UpdatesPage(context, this), hasUpdates);
 }
 
 bool ProductsPane::hasPages(service::ClusterService& cluster)
 {
-    return hasUpdates(&cluster) || offers<platform::Workloads>(&cluster)
-           || offers<platform::Products>(&cluster) || offers<platform::Licences>(&cluster);
+    return offers<platform::Workloads>(&cluster) || offers<platform::Products>(&cluster)
+           || offers<platform::Licences>(&cluster);
 }
 
 } // namespace quorate::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/ClusterHeader.h"
 
+#include "core/service/run/PlannedWork.h"
 #include "core/service/team/OtherRuns.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
@@ -111,7 +112,7 @@ void ClusterHeader::refreshNotice(const service::ClusterStatus& status)
 {
     const QString readOnly =
         tr("Read-only mode is on. To make changes, turn it off in the Cluster menu.");
-    const TextList debts = service::openObligations(m_context.runs.runs(), status.identity.id);
+    const TextList debts = service::obligationsLeftOver(m_context.runs.runs(), status.identity.id);
     if (!debts.isEmpty()) {
         // Obligations can stay open for a long time, so they must not hide the read-only notice.
         constexpr qsizetype kTasksNamedMax = 2;

@@ -6,6 +6,7 @@
 #include "ui/cluster/Practice.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/products/LogDialog.h"
+#include "ui/products/MembersPage.h"
 #include "ui/products/TabbedPane.h"
 #include "ui/shell/CleanupPage.h"
 #include "ui/shell/ClusterActions.h"
@@ -13,6 +14,7 @@
 #include "ui/shell/MainWindow.h"
 #include "ui/shell/TaskDialog.h"
 #include "ui/upgrade/UpgradePane.h"
+#include "ui/upgrade/wizard/MethodChoice.h"
 #include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <algorithm>
@@ -56,7 +58,7 @@ void Links::followLink(const QString& target)
         m_window.nodeActions().setNode(target.mid(7));
         m_window.nodeActions().trigger(act::Resume{});
     } else if (const bool isOfNodes = target == u"backups" || target == u"members";
-               isOfNodes || target == u"activations" || target == u"updates") {
+               isOfNodes || target == u"activations") {
         const QString name = QLatin1String(isOfNodes ? "nodesPane" : "productsPane");
         m_window.showPaneOfSome(name);
         if (auto* pane = dynamic_cast<TabbedPane*>(m_window.findChild<Pane*>(name))) {
@@ -66,21 +68,24 @@ void Links::followLink(const QString& target)
         showLogs(NodeId{target.section(u':', 1)});
     } else if (target.startsWith(QLatin1String("power:"))) {
         switchPracticeNode(target.section(u':', 1, 1), target.section(u':', 2));
+    } else if (target == u"updates") {
+        m_window.showPaneOfSome(QStringLiteral("upgradePane"));
+        m_window.upgradePane().showUpdates();
+    } else if (target == u"restart" && m_actions.cluster() != nullptr) {
+        m_window.showPaneOfSome(QStringLiteral("upgradePane"));
+        m_window.upgradePane().startRestart();
+    } else if (target.startsWith(QLatin1String("reinitialise:"))) {
+        followLink(QStringLiteral("members"));
+        m_window.findChild<MembersPage*>()->reinitialise(NodeId{target.section(u':', 1)});
     } else if (target.startsWith(QLatin1String("task:"))) {
         openTask(target.section(u':', 1, 1), target.section(u':', 2));
     } else if (target.startsWith(QLatin1String("plan:"))) {
+        std::vector<NodeId> nodes; // plan:ID:NODE,NODE
+        std::ranges::transform(target.section(u':', 2).split(u',', Qt::SkipEmptyParts),
+                               std::back_inserter(nodes),
+                               [](const QString& id) { return NodeId{id}; });
         m_window.showPaneOfSome(QStringLiteral("upgradePane"));
-        m_window.upgradePane().startWizard();
-        if (UpgradeWizard* wizard = m_window.upgradePane().wizard()) {
-            wizard->controller().beginWithMethod(ProcedureId{target.section(u':', 1, 1)});
-            std::vector<NodeId> nodes; // plan:ID:NODE,NODE
-            std::ranges::transform(target.section(u':', 2).split(u',', Qt::SkipEmptyParts),
-                                   std::back_inserter(nodes),
-                                   [](const QString& id) { return NodeId{id}; });
-            if (!nodes.empty()) {
-                wizard->controller().chooseNodes(nodes);
-            }
-        }
+        m_window.upgradePane().startMethod(ProcedureId{target.section(u':', 1, 1)}, nodes);
     } else {
         const QString name = target + QStringLiteral("Pane");
         m_window.showPaneOfSome(name);
@@ -139,6 +144,9 @@ void Links::openTask(const QString& id, const QString& subject)
     if (UpgradeWizard* wizard = m_window.upgradePane().wizard()) {
         for (const auto& [name, value] : request->parameters) {
             wizard->controller().setParameter(name, value);
+        }
+        if (id == u"node-restart" && wizard->controller().chosenNodes() == request->nodes) {
+            advanceToPlan(wizard->controller());
         }
     }
 }

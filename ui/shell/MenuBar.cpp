@@ -63,6 +63,8 @@ MenuBar::MenuBar(const UiContext& context, MainWindow& window, PaneStack& panes,
     node->addActions(nodes.actions());
     node->addSeparator();
     node->addActions(nodes.doors());
+    node->addSeparator();
+    node->addAction(nodes.restartAll());
     for (const char* name : {"refreshAction", "signInAction", "forgetAction", "upgradeAction",
                              "renameAction", "filterAction", "readOnlyAction", "leaseAction"}) {
         m_clusterActions.append(findChild<QAction*>(QLatin1String(name)));

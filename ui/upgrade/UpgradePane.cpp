@@ -2,12 +2,14 @@
 #include "ui/upgrade/UpgradePane.h"
 
 #include "core/service/run/Rollback.h"
+#include "core/service/task/ClusterTasks.h"
 #include "ui/cluster/Practice.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/upgrade/run/OtherRunPage.h"
 #include "ui/upgrade/run/RunPage.h"
 #include "ui/upgrade/start/StartPage.h"
+#include "ui/upgrade/start/UpdatesPage.h"
 #include "ui/upgrade/wizard/MethodChoice.h"
 #include "ui/upgrade/wizard/UpgradeWizard.h"
 
@@ -97,6 +99,9 @@ void UpgradePane::forgetGone()
 void UpgradePane::onOtherCluster()
 {
     m_start->setCluster(cluster());
+    if (m_updates != nullptr) {
+        m_updates->setCluster(cluster());
+    }
     const Kept kept = cluster() != nullptr ? m_kept[shown()] : Kept{};
     m_run->showRun(kept.run);
     if (kept.wizard != nullptr) {
@@ -180,13 +185,60 @@ void UpgradePane::startWizard()
     wizard()->takeFocus();
 }
 
-void UpgradePane::startOffer(const UpgradeOffer& offer)
+UpgradeController* UpgradePane::startMethod(const ProcedureId& method,
+                                            const std::vector<NodeId>& nodes)
 {
     startWizard();
     if (wizard() == nullptr || m_stack->currentWidget() != wizard()) {
+        return nullptr;
+    }
+    UpgradeController& choices = wizard()->controller();
+    choices.beginWithMethod(method);
+    if (!method.isEmpty() && (choices.method() == nullptr || choices.method()->id != method)) {
+        return nullptr;
+    }
+    if (!nodes.empty()) {
+        choices.chooseNodes(nodes);
+    }
+    return &choices;
+}
+
+void UpgradePane::startRestart()
+{
+    const QString procedure = service::restartTaskOf(*cluster(), m_context.upgrades).procedure;
+    if (!procedure.isEmpty()) {
+        startOffer({.procedure = ProcedureId{procedure}});
+    }
+}
+
+void UpgradePane::showUpdates()
+{
+    if (m_updates == nullptr) {
+        m_updates = new UpdatesPage(m_context, m_stack);
+        m_updates->setCluster(cluster());
+        m_stack->addWidget(m_updates);
+        connect(m_updates, &Pane::linkChosen, this, &Pane::linkChosen);
+    }
+    m_stack->setCurrentWidget(m_updates);
+    m_updates->takeFocus();
+}
+
+void UpgradePane::showMainPage()
+{
+    if (m_stack->currentWidget() == m_updates) {
+        onOtherCluster(); // which returns to what was open before
+        if (m_start->isVisible()) {
+            m_start->takeFocus();
+        }
+    }
+}
+
+void UpgradePane::startOffer(const UpgradeOffer& offer)
+{
+    UpgradeController* choices = startMethod(offer.procedure, offer.nodes);
+    if (choices == nullptr) {
         return;
     }
-    UpgradeController* choices = &wizard()->controller();
     if (offer.procedure.isEmpty()) {
         deliver(makePracticePackage(*cluster(), this), choices,
                 [this, choices](const Result<QString>& path) {
@@ -199,12 +251,8 @@ void UpgradePane::startOffer(const UpgradeOffer& offer)
                 });
         return;
     }
-    choices->beginWithMethod(offer.procedure);
     if (!offer.version.isEmpty()) {
         choices->setParameter(QStringLiteral("version"), offer.version);
-    }
-    if (!offer.nodes.empty()) {
-        choices->chooseNodes(offer.nodes);
     }
     advanceToPlan(*choices);
 }

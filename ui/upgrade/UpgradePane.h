@@ -12,6 +12,8 @@ class OtherRunPage;
 class PageStack;
 class RunPage;
 class StartPage;
+class UpdatesPage;
+class UpgradeController;
 class UpgradeWizard;
 struct UpgradeOffer;
 
@@ -26,6 +28,11 @@ public:
     /// Opens the wizard for the selected cluster. Shows the active run instead if there is one, or
     /// the start page if an unreadable run blocks the wizard.
     void startWizard();
+    /// Opens the wizard at the options of this method. Null if other work is shown instead.
+    UpgradeController* startMethod(const ProcedureId& method, const std::vector<NodeId>& nodes);
+    void startRestart(); ///< of all nodes, at its plan
+    void showUpdates();  ///< of each host
+    void showMainPage() override;
     /// Opens the wizard with this package, unless other work is in progress.
     void offerPackage(const QString& path);
     /// Opens the wizard with a saved plan for the selected cluster, unless a package is being
@@ -69,7 +76,8 @@ private:
     PageStack* m_stack = nullptr;
     StartPage* m_start = nullptr;
     RunPage* m_run = nullptr;
-    OtherRunPage* m_other = nullptr; ///< made on first use
+    OtherRunPage* m_other = nullptr;  ///< made on first use
+    UpdatesPage* m_updates = nullptr; ///< likewise
     bool m_wasStaging = false;
 };
 

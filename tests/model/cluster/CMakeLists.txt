@@ -2,8 +2,10 @@
 quorate_test(NAME cluster_model IN pane_tests LABEL model GUI
   SOURCES
     HeadlineTest.cpp
+    NodeReasonTest.cpp
     NodeRowsTest.cpp
     NodeTableTest.cpp
     OverviewFactsTest.cpp
+    RunVerdictsTest.cpp
     TimelineTest.cpp
   LINKS quorate::ui_cluster quorate::fixtures Qt6::Test)

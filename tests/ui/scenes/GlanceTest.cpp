@@ -60,6 +60,9 @@ INSTANTIATE_TEST_SUITE_P(Screens, Glance,
                          testing::Values("home", "overview-figures", "overview-what-to-do",
                                          "upgrade-available", "updates-plan", "wizard-rollback",
                                          "wizard-blocked", "run", "run-failed-upgrade"));
+INSTANTIATE_TEST_SUITE_P(Nodes, Glance,
+                         testing::Values("nodes-restart", "overview-without-quorum", "updates",
+                                         "run-paused-on-request", "run-cancelled"));
 
 } // namespace
 } // namespace quorate::scenes

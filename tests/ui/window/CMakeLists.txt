@@ -21,6 +21,7 @@ quorate_test(NAME ui_window LABEL ui GUI SHARDS 2 TIMEOUT 600
     PanesTest.cpp
     ProductsTest.cpp
     ProgramTest.cpp
+    RestartTest.cpp
     RestoreTest.cpp
     RollbackTest.cpp
     RunPageTest.cpp

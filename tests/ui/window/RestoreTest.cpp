@@ -137,8 +137,9 @@ TEST_F(RestoreWindow, ATaskForOneNodeTakesTheSelectedOne)
     find<QAction>("nodesPaneAction")->trigger();
     test::drainEvents();
     window->nodeActions().setNode({});
-    ASSERT_TRUE(press("task-node-restart"));
-    EXPECT_EQ(window->upgradePane().wizard(), nullptr) << "it would restart all of them";
+    EXPECT_FALSE(press("restartAction"));
+    ASSERT_TRUE(press("task-hand-over"));
+    EXPECT_EQ(window->upgradePane().wizard(), nullptr) << "it would choose a node itself";
     EXPECT_EQ(dialogs.errors.size(), 1U);
 
     window->nodeActions().setNode(u"kv-3"_qs);
@@ -148,7 +149,7 @@ TEST_F(RestoreWindow, ATaskForOneNodeTakesTheSelectedOne)
 
     find<QAction>("nodesPaneAction")->trigger();
     window->nodeActions().setNode(u"kv-2"_qs);
-    ASSERT_TRUE(press("task-node-restart"));
+    ASSERT_TRUE(press("restartAction"));
     const UpgradeController& restart = window->upgradePane().wizard()->controller();
     EXPECT_EQ(restart.method()->id.value, u"etcd-restart");
     EXPECT_EQ(restart.chosenNodes(), std::vector{NodeId{u"kv-2"_qs}});

@@ -94,6 +94,8 @@ TEST_F(RunPageTest, NamedPhasesSpanTheNodesInOrderAndManyCleanupTasksAreCounted)
     EXPECT_TRUE(groups[0].contains(0) && groups[0].contains(3));
     EXPECT_TRUE(groups[1].contains(4) && groups[1].contains(view.steps.size() - 1));
     EXPECT_EQ(find<TableView>("progressTable")->model()->rowCount(), 2);
+    view.phase = run::RunPhase::Paused;
+    runs.update(view);
     EXPECT_TRUE(find<NoticeBar>("clusterNotice")->text().startsWith(u"3 cleanup tasks"));
 }
 
@@ -202,6 +204,9 @@ TEST_F(RunPageTest, AnObligationThatACancelledRunLeftOpenStaysInTheHeader)
     openRun(view);
     const auto* header = find<NoticeBar>("clusterNotice");
     const auto* choices = find<ProblemCard>("runAttention");
+    EXPECT_FALSE(header->isVisible()) << "a moving run does its own cleanup";
+    view.phase = run::RunPhase::Paused;
+    runs.update(view);
     EXPECT_TRUE(header->text().contains(QStringLiteral("SSH is running on a node (node-1)")));
     view.phase = run::RunPhase::Cancelling;
     view.offers.clear();
@@ -539,7 +544,15 @@ TEST_F(RunPageTest, AnOverdueStepIsAWarningThatLeadsToItsOutput)
     runs.update(view);
     EXPECT_EQ(card->content().quote, step.heldUpBy.english());
     EXPECT_EQ(card->content().tone, Tone::Warn);
-    EXPECT_TRUE(card->content().title.endsWith(u"51 s instead of 20 s"));
+    EXPECT_EQ(card->content().title, u"This step has been running for 51 s");
+    run::StepView& earlier = *std::ranges::find(view.steps, step.title, &run::StepView::title);
+    earlier.expected = step.expected;
+    earlier.endedAt = earlier.startedAt.value_or(TimePoint()) + Seconds(40);
+    runs.update(view);
+    EXPECT_FALSE(card->isVisible()) << "it was as slow on the first node";
+    earlier.endedAt = earlier.startedAt.value_or(TimePoint()) + Seconds(15);
+    runs.update(view);
+    EXPECT_TRUE(card->content().title.endsWith(u"51 s instead of 15 s"));
     EXPECT_FALSE(find<QLabel>("runMeta")->text().contains(u"left"));
     ASSERT_TRUE(press("showOutputButton"));
     EXPECT_TRUE(find<QWidget>("stepTable")->isVisible());

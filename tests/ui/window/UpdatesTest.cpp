@@ -4,7 +4,6 @@
 #include "core/service/alert/UpdateWatch.h"
 #include "tests/fixtures/UnpatchedEtcd.h"
 #include "ui/common/table/TableView.h"
-#include "ui/products/ProductsPane.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/start/OffersCard.h"
 #include "ui/upgrade/wizard/UpgradeWizard.h"
@@ -20,8 +19,7 @@ protected:
     {
         open(fixtures::runningEtcd());
         fixtures::offerUpdates(clusters->at(0), upgrades);
-        window->showPane(u"productsPane"_qs);
-        find<ProductsPane>("productsPane")->showPage(u"updatesPage"_qs);
+        window->links().followLink(u"updates"_qs);
         ASSERT_TRUE(test::waitUntil([&] { return shows(u"1 host needs a reboot"_qs); }));
     }
     bool shows(const QString& text)
@@ -83,6 +81,54 @@ TEST_F(UpdatesWindow, WithoutAPackageIndexRefreshIsTheMainButton)
     EXPECT_EQ(card.findChild<QWidget*>(u"refreshOffersButton"_qs)->property("kind"), u"primary"_qs);
 }
 
+TEST_F(UpdatesWindow, TheHostsAreOneStepFromTheUpgradeTab)
+{
+    EXPECT_TRUE(window->upgradePane().isVisible());
+    ASSERT_TRUE(press("closeUpdatesButton"));
+    EXPECT_TRUE(find<QWidget>("startWizardButton")->isVisible());
+    ASSERT_TRUE(press("offerPackagesButton"));
+    EXPECT_TRUE(find<QWidget>("updateHostTable")->isVisible());
+}
+
+TEST_F(UpdatesWindow, ABlockedSecurityFixIsNotCalledNoUpdate)
+{
+    HostUpdates host = parseHostUpdates(
+        NodeId{u"kv-1"_qs}, u"installed=libssl3 1\nblocked=libssl3 1 2 security"_qs, true);
+    host.indexedAt = clock.now();
+    service::UpdateWatch watch(*clusters, upgrades, runs, clock);
+    UiContext watching = *context;
+    watching.updates = &watch;
+    OffersCard card(watching, nullptr);
+    const auto said = [&] {
+        watch.note(clusters->clusters().front(), {host});
+        card.showCluster(&clusters->at(0), true);
+        QString text;
+        for (const QLabel* label : card.findChildren<QLabel*>()) {
+            text += label->text();
+        }
+        return text;
+    };
+    EXPECT_TRUE(said().contains(u"The security fix for libssl3 is blocked"));
+    EXPECT_FALSE(said().contains(u"No upgrade or update"));
+    host.updates.front().state = PackageUpdate::State::Held;
+    EXPECT_TRUE(said().contains(u"1 update is pending"));
+    host.updates.clear();
+    EXPECT_TRUE(said().contains(u"No upgrade or update"));
+}
+
+TEST_F(UpdatesWindow, AfterAPauseAClickInTheSamePlaceStartsTheRun)
+{
+    ASSERT_TRUE(press("patchHostsButton"));
+    auto* button = find<QAbstractButton>("wizardNextButton");
+    QCursor::setPos(button->mapToGlobal(button->rect().center()));
+    const QPoint place = button->mapTo(window.get(), button->rect().center());
+    ASSERT_TRUE(next() && test::waitUntil([&] { return button->isEnabled(); }));
+    clock.advance(Seconds(3));
+    QTest::mouseClick(window->windowHandle(), Qt::LeftButton, {}, place);
+    test::drainEvents();
+    EXPECT_EQ(runs.started.size(), 1U);
+}
+
 TEST_F(UpdatesWindow, ChoosingNoHostDoesNotMeanAll)
 {
     find<TableView>("updateHostTable")->selectId(u"kv-2"_qs);
@@ -131,9 +177,13 @@ TEST_F(UpdatesWindow, ARepeatedClickStartsNothing)
         test::drainEvents();
     };
     const QPoint advances = place();
+    QCursor::setPos(window->mapToGlobal(advances));
+    const int edge = button->mapTo(window.get(), button->rect().topRight()).x();
     clickAt(advances);
     clickAt(advances);
     EXPECT_TRUE(find<QWidget>("planSummary")->isVisible());
+    EXPECT_TRUE(runs.started.empty());
+    EXPECT_EQ(button->mapTo(window.get(), button->rect().topRight()).x(), edge);
     const QPoint starts = place();
     ASSERT_TRUE(press("wizardBackButton"));
     QCursor::setPos(window->mapToGlobal(starts)); // as if another page's button had been there

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/domain/ClusterSize.h"
 #include "core/procedure/NodeTargets.h"
+#include "core/service/run/NodeProgress.h"
 #include "ui/common/Format.h"
 #include "ui/upgrade/plan/PhaseGroups.h"
-#include "ui/upgrade/run/ProgressTable.h"
 
 #include <QCoreApplication>
 
@@ -86,7 +86,7 @@ LaneChartData lanesOf(const run::RunView& view, const std::vector<PhaseGroup>& g
                       const std::optional<NodeId>& leader, TimePoint now)
 {
     LanesBuilder builder;
-    builder.addLanes(view.order, nodeProgress(view).named(), leader);
+    builder.addLanes(view.order, service::nodeProgress(view).named(), leader);
     builder.groups = groups;
     LaneChartData& data = builder.data;
     data.start =

@@ -2,19 +2,21 @@
 #include "ui/upgrade/run/ProgressTable.h"
 
 #include "core/domain/ClusterSize.h"
+#include "core/service/run/NodeProgress.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 
 #include <QPainter>
 #include <QStyledItemDelegate>
 
-#include <set>
+#include <map>
 
 namespace quorate::ui {
 namespace {
 
 using Line = ProgressLine;
-using LineSteps = std::vector<const run::StepView*>;
+using LineSteps = service::RunSteps;
+using service::isUnderWay;
 
 class StageDelegate final : public QStyledItemDelegate {
 public:
@@ -51,37 +53,6 @@ public:
 private:
     const Theme& m_theme;
 };
-
-bool isUnderWay(const run::StepView* step)
-{
-    return step->state == run::StepState::Running || step->state == run::StepState::Waiting;
-}
-
-bool isOver(const run::StepView* step)
-{
-    return step->state == run::StepState::Done || step->state == run::StepState::Skipped;
-}
-
-/// The nodes of a batch can be between two steps of their turn, with neither under way.
-bool isMidway(const LineSteps& steps)
-{
-    const auto isBreak = [](const run::StepView* step, const run::StepView* next) {
-        return next == step + 1 && isOver(step) && !isOver(next);
-    };
-    return std::ranges::adjacent_find(steps, isBreak) != steps.end();
-}
-
-std::map<NodeId, LineSteps> stepsByNode(const run::RunView& view)
-{
-    std::map<NodeId, LineSteps> byNode;
-    for (const run::StepView& step : view.steps) {
-        // A final step for the whole cluster must not make the node that runs it look unfinished.
-        if (step.node && (step.phase != run::StepPhase::Finish || step.startedAt)) {
-            byNode[*step.node].push_back(&step);
-        }
-    }
-    return byNode;
-}
 
 /// A step without a stage of its own stays in the one before it.
 Line::Stage stageOfStep(const run::StepView& step, Line::Stage before)
@@ -148,7 +119,8 @@ Line lineOfSteps(const QString& name, const LineSteps& steps, bool hasStages,
                 (current->heldUpBy.isEmpty() ? current->title : current->heldUpBy).translated(),
                 now);
         }
-    } else if (line.now.tone == Tone::Muted && !run::isEnded(view.phase) && isMidway(steps)) {
+    } else if (line.now.tone == Tone::Muted && !run::isEnded(view.phase)
+               && service::isMidway(steps)) {
         line.now = markOf(run::StepState::Waiting);
     }
     return line;
@@ -187,83 +159,21 @@ std::vector<Line> phaseLines(const run::RunView& view, TimePoint now)
     return lines;
 }
 
-std::vector<NodeId> nodesOfRun(const run::RunView& view)
-{
-    std::vector<NodeId> nodes = view.order;
-    std::set<NodeId> known(nodes.begin(), nodes.end());
-    for (const run::StepView& step : view.steps) {
-        if (step.node && known.insert(*step.node).second) {
-            nodes.push_back(*step.node);
-        }
-    }
-    return nodes;
-}
-
-/// The nodes that have failed a check, or have fallen silent.
-std::set<NodeId> troubledNodes(const run::RunView& view)
-{
-    std::set<NodeId> nodes(view.nodesSilent.begin(), view.nodesSilent.end());
-    for (const auto& check : view.attention.value_or(run::Attention()).overridable) {
-        nodes.insert(check.node.value_or(NodeId()));
-    }
-    const run::StepView* step = run::currentStep(view);
-    if (view.attention && view.attention->isFailure() && step != nullptr && step->node) {
-        nodes.insert(*step->node);
-    }
-    return nodes;
-}
-
 } // namespace
 
-std::vector<NodeId> NodeProgress::named() const
-{
-    std::vector<NodeId> nodes = failed;
-    nodes.insert(nodes.end(), inWork.begin(), inWork.end());
-    return nodes;
-}
-
-QString NodeProgress::text() const
-{
-    return dotted({failed.empty() ? QString() : QObject::tr("Failed: %1").arg(failed.size()),
-                   inWork.empty() ? QString() : QObject::tr("In progress: %1").arg(inWork.size()),
-                   QObject::tr("Done: %1").arg(done), QObject::tr("To do: %1").arg(waiting)});
-}
-
-NodeProgress nodeProgress(const run::RunView& view)
-{
-    NodeProgress progress;
-    const std::set<NodeId> troubled = troubledNodes(view);
-    std::map<NodeId, LineSteps> byNode = stepsByNode(view);
-    for (const NodeId& node : nodesOfRun(view)) {
-        const LineSteps& steps = byNode[node];
-        if (steps.empty()) {
-            continue;
-        }
-        if (troubled.contains(node)
-            || std::ranges::count(steps, run::StepState::Failed, &run::StepView::state) > 0) {
-            progress.failed.push_back(node);
-        } else if (std::ranges::any_of(steps, isUnderWay) || isMidway(steps)
-                   || view.nodeOut == node) {
-            progress.inWork.push_back(node);
-        } else if (std::ranges::all_of(steps, isOver)) {
-            ++progress.done;
-        } else {
-            ++progress.waiting;
-        }
-    }
-    return progress;
-}
-
-std::vector<ProgressLine> progressLines(const run::RunView& view,
+std::vector<ProgressLine> progressLines(const run::RunView& recorded,
                                         const service::ClusterStatus* status, TimePoint now)
 {
+    const std::optional<run::RunView> reached = service::withoutDroppedSteps(recorded);
+    const run::RunView& view = reached ? *reached : recorded;
     const bool isLarge = isLargeCluster(view.order.size());
     std::vector<Line> lines = isLarge ? std::vector<Line>() : phaseLines(view, now);
     if (!lines.empty()) {
         return lines;
     }
-    std::vector<NodeId> nodes = isLarge ? nodeProgress(view).named() : nodesOfRun(view);
-    std::map<NodeId, LineSteps> byNode = stepsByNode(view);
+    std::vector<NodeId> nodes =
+        isLarge ? service::nodeProgress(view).named() : service::nodesOfRun(view);
+    std::map<NodeId, LineSteps> byNode = service::stepsByNode(view);
     const bool hasStages = std::ranges::any_of(view.steps, [](const run::StepView& step) {
         return step.phase == run::StepPhase::Install || step.phase == run::StepPhase::Restart;
     });

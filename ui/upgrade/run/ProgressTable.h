@@ -27,17 +27,6 @@ struct ProgressLine {
     bool operator==(const ProgressLine&) const = default;
 };
 
-/// The nodes of a run, by how far each has come.
-struct NodeProgress {
-    std::vector<NodeId> failed{};
-    std::vector<NodeId> inWork{};
-    int done = 0;
-    int waiting = 0;
-    [[nodiscard]] std::vector<NodeId> named() const; ///< those that have failed or are in work
-    [[nodiscard]] QString text() const;
-};
-[[nodiscard]] NodeProgress nodeProgress(const run::RunView& view);
-
 /// Of a large cluster, only the nodes that `nodeProgress` names. `status` may be null.
 [[nodiscard]] std::vector<ProgressLine>
 progressLines(const run::RunView& view, const service::ClusterStatus* status, TimePoint now);

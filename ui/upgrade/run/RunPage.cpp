@@ -223,7 +223,8 @@ BarActions RunPage::actionsOf(const run::RunView& view, const service::StopAdvic
     const bool hasEnded = run::isEnded(view.phase);
     const bool isGivenUp =
         isLatest && (view.phase == run::RunPhase::Failed || view.phase == run::RunPhase::Cancelled);
-    if (isLatest && service::offersRollback(m_context.upgrades, view)) {
+    if (isLatest && service::offersRollback(m_context.upgrades, view)
+        && service::hasRollbackProcedure(m_context.upgrades, view)) {
         const bool isLikely = view.phase != run::RunPhase::Succeeded && canRollBack(view);
         actions.push_back({QStringLiteral("rollBackRunButton"), tr("Roll back…"),
                            [this] { Q_EMIT rollbackRequested(); },

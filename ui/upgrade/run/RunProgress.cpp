@@ -2,6 +2,7 @@
 #include "ui/upgrade/run/RunProgress.h"
 
 #include "core/domain/ClusterSize.h"
+#include "core/service/run/NodeProgress.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Fold.h"
@@ -129,7 +130,7 @@ void RunProgress::showNodes(bool hasMoved)
     const bool isLarge = isLargeCluster(m_view->order.size());
     const bool hasPhases = std::ranges::any_of(
         m_view->steps, [](const run::StepView& step) { return !step.namedPhase.isEmpty(); });
-    m_counts->setText(isLarge ? nodeProgress(*m_view).text() : QString());
+    m_counts->setText(isLarge ? service::nodeProgress(*m_view).text().translated() : QString());
     m_counts->setVisible(isLarge);
     const auto* cluster = m_context.clusters.service(m_view->cluster.id);
     m_lines->renameColumn(QStringLiteral("name"), hasPhases && !isLarge ? tr("Phase") : tr("Node"));

@@ -4,7 +4,10 @@
 #include "core/domain/ClusterSize.h"
 #include "core/run/InspectionText.h"
 #include "core/run/Unserved.h"
+#include "core/service/run/NodeProgress.h"
 #include "core/service/run/Rollback.h"
+#include "core/service/run/StoppedNode.h"
+#include "core/service/run/TimeLeft.h"
 #include "ui/cluster/ScheduleText.h"
 #include "ui/common/Format.h"
 #include "ui/upgrade/plan/PhaseGroups.h"
@@ -14,41 +17,6 @@
 
 namespace quorate::ui {
 namespace {
-
-/// The present state of the node at which the run has stopped.
-Text stoppedNodeText(const run::RunView& view, const ClusterSnapshot& cluster)
-{
-    if (stoppedBecause(view, "not-whole") || stoppedBecause(view, "service-interrupted")) {
-        return {};
-    }
-    const run::StepView* step = run::currentStep(view);
-    if (step != nullptr && stoppedBecause(view, "gate-refused")) {
-        const bool areReady = std::ranges::all_of(cluster.nodes, [step](const NodeRecord& other) {
-            return other.id == step->node
-                   || (other.isReachable() && other.last->self.state == NodeState::Ready);
-        });
-        return areReady && cluster.nodes.size() > 1
-                   ? Text::tr("The other nodes currently report ready")
-                   : Text();
-    }
-    const bool hasStopped =
-        view.attention && (view.attention->isFailure() || stoppedBecause(view, "node-silent"));
-    const NodeRecord* node =
-        hasStopped && step != nullptr && step->node ? cluster.node(*step->node) : nullptr;
-    if (node == nullptr || !node->attemptedAt) {
-        return {};
-    }
-    if (!node->isReachable()) {
-        return Text::tr("%1 is currently not responding").arg(node->id.value);
-    }
-    if (node->last->self.state == NodeState::NotReady) {
-        return Text::tr("%1 is reachable, but not ready").arg(node->id.value);
-    }
-    const Version& version = node->last->self.version;
-    return version.isNull() ? Text::tr("%1 is currently responding").arg(node->id.value)
-                            : Text::tr("%1 is currently responding, on version %2")
-                                  .arg(node->id.value, version.toString());
-}
 
 QString cleanupStateText(const run::ObligationView& obligation, bool ended)
 {
@@ -79,25 +47,13 @@ QString afterwardsText(const run::RunView& view, bool isAnotherActive)
                                                   : RunPage::tr("If any work remains, plan again.");
 }
 
-/// A node that does not come back says why in its status, not in a command's output.
-Text ownErrorOfNode(const run::RunView& view, const service::ClusterStatus& status)
-{
-    const quorum::VoterVerdict* voter =
-        view.nodeOut ? status.assessment.verdictOf(*view.nodeOut) : nullptr;
-    const bool isNews = voter != nullptr && voter->cited && view.attention
-                        && view.attention->isFailure()
-                        && !view.attention->title.english().contains(
-                            voter->cited->text.english().section(u'.', 0, 0));
-    return isNews ? voter->cited->text : Text();
-}
-
 /// The estimate means nothing once a step is overdue.
 QString timeLeftText(const run::RunView& view, TimePoint now)
 {
-    return view.expectedEnd && *view.expectedEnd > now && service::overdueText(view, now).isEmpty()
+    const std::optional<Millis> left = service::timeLeftOf(view, now);
+    return left && service::overdueText(view, now).isEmpty()
                ? RunPage::tr("About %1 left")
-                     .arg(durationText(
-                         std::chrono::ceil<std::chrono::minutes>(*view.expectedEnd - now)))
+                     .arg(durationText(std::chrono::ceil<std::chrono::minutes>(*left)))
                : QString();
 }
 
@@ -178,11 +134,16 @@ ProblemCard::Content stopCard(const run::RunView& view, run::StopCause cause, co
     TextList state{unharmedText(attention)};
     if (status != nullptr && !isGuided) {
         state = {attention.unserved ? Text() : service::serviceText(*status),
-                 cause.error.isEmpty() ? stoppedNodeText(view, *status->snapshot) : Text(),
+                 cause.error.isEmpty() ? service::stoppedNodeText(view, *status->snapshot) : Text(),
                  unharmedText(attention)};
-        cause.error = cause.error.isEmpty() ? ownErrorOfNode(view, *status) : cause.error;
+        cause.error = cause.error.isEmpty() ? service::ownErrorOfNode(view, *status) : cause.error;
     }
     cause.title = Text::join({unservedText(attention), cause.title}, ". ");
+    if (stoppedBecause(view, "paused") && !attention.unserved) {
+        state.prepend(cause.detail.capitalized());
+        return {Glyph::Pause, Tone::Accent,        cause.title.translated(),
+                {},           advice.translated(), Text::sentences(state).translated()};
+    }
     const bool isBad = attention.isFailure() || attention.unserved;
     return {isBad ? Glyph::Cross : Glyph::Triangle,
             isBad ? Tone::Bad : Tone::Warn,
@@ -198,9 +159,12 @@ ProblemCard::Content resultCard(const run::RunView& view, bool isAnotherActive, 
     const StateMark mark = view.phase == run::RunPhase::Cancelled || view.isDoubtful()
                                ? StateMark{Glyph::Triangle, Tone::Warn, {}}
                                : markOf(view.phase);
+    // The sentence of a cancelled run starts with that result.
+    const Text count =
+        view.isDoubtful() || view.isDamaged ? Text() : service::cancelledCountText(view);
     return {mark.glyph,
             mark.tone,
-            view.result().translated(),
+            (count.isEmpty() ? view.result() : count).translated(),
             view.cause.translated(),
             {},
             sentences(
@@ -221,8 +185,9 @@ ProblemCard::Content waitCard(const run::RunView& view, TimePoint now)
     if (const Text overdue = service::overdueText(view, now); !overdue.isEmpty()) {
         const run::StepView& step = *run::currentStep(view);
         const auto limit = step.limitAt;
-        return {.glyph = Glyph::Triangle,
-                .tone = Tone::Warn,
+        const bool isWorrying = !step.heldUpBy.isEmpty() || service::measuredTimeOf(view, step);
+        return {.glyph = isWorrying ? Glyph::Triangle : Glyph::Info,
+                .tone = isWorrying ? Tone::Warn : Tone::Accent,
                 .title = overdue.translated(),
                 .quote = step.heldUpBy.translated(),
                 .text = limit ? RunPage::tr("The run waits until %1, and then asks you what to do.")

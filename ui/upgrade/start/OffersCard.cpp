@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/start/OffersCard.h"
 
+#include "core/product/RepositoryState.h"
 #include "core/product/UpdateBoard.h"
 #include "core/product/VersionOffers.h"
 #include "core/service/alert/UpdateWatch.h"
@@ -84,25 +85,6 @@ void addPatchOffer(const UpdateSurvey& hosts, const ProcedureId& procedure, Time
     }
 }
 
-/// Only the first doubt; the page of the packages has all.
-Text repositoryState(const UpdateSurvey& hosts, bool hasOffers, TimePoint now)
-{
-    if (hosts.empty()) {
-        return Text::tr("The hosts' updates have not been read yet.");
-    }
-    TextList doubts = product::doubtsAbout(hosts, now);
-    TextList passed;
-    for (const product::VersionOffer& offer : product::versionOffers(hosts)) {
-        doubts.append(offer.problem);
-        passed.append(offer.passedOverText(offer.latest()));
-    }
-    doubts.removeAll(Text());
-    return Text::sentences({doubts.isEmpty() && !hasOffers
-                                ? Text::tr("No upgrade or update is available for all hosts")
-                                : doubts.value(0),
-                            Text::sentences(passed), product::patchNews(hosts, now).ageText(now)});
-}
-
 } // namespace
 
 OffersCard::OffersCard(const UiContext& context, QWidget* parent)
@@ -131,7 +113,7 @@ OffersCard::OffersCard(const UiContext& context, QWidget* parent)
         row->addWidget(link);
         return link;
     };
-    addLink("offerPackagesButton", tr("Packages"), &OffersCard::packagesRequested);
+    addLink("offerPackagesButton", tr("Show each host"), &OffersCard::packagesRequested);
     m_refresh = addLink("refreshOffersButton", tr("Refresh"), &OffersCard::refreshIndexes);
     hide();
 }
@@ -161,7 +143,8 @@ void OffersCard::showCluster(service::ClusterService* cluster, bool mayStart)
                                  [](const UpgradeOffer& offer) { return offer.tag.isEmpty(); });
         m_state->setText(m_isRefreshing
                              ? tr("Refreshing the package indexes…")
-                             : repositoryState(hosts, !offers.empty(), now).translated());
+                             : product::repositoryState(hosts, !offers.empty(), now).translated());
+        m_state->setTone(product::blockedFixesText(hosts).isEmpty() ? Tone::Muted : Tone::Warn);
     } else if (const QString version = practiceVersionOffered(m_context, *cluster);
                !version.isEmpty()) {
         offers.push_back({tr("Version %1").arg(version),

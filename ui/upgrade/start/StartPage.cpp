@@ -288,8 +288,15 @@ void StartPage::refreshActions()
                                [this, link = taskLink(task.id, {})] { Q_EMIT linkChosen(link); }});
         }
     }
+    if (std::ranges::any_of(m_tasks, [](const systems::Task& task) {
+            return task.id == u"node-restart" && !task.procedure.isEmpty();
+        })) {
+        actions.push_back({QStringLiteral("restartAllItem"), tr("Restart all nodes…"),
+                           [this] { Q_EMIT linkChosen(QStringLiteral("restart")); }, More, why,
+                           mayStart});
+    }
     if (m_definition && takesFiles) {
-        actions.push_back({QStringLiteral("allMethodsButton"), tr("Restart and other procedures…"),
+        actions.push_back({QStringLiteral("allMethodsButton"), tr("Other procedures…"),
                            [this] { Q_EMIT wizardRequested(); }, More, why, mayStart});
     }
     m_actions->setActions(std::move(actions));

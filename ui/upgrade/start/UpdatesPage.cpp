@@ -10,18 +10,16 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/CodeView.h"
-#include "ui/common/widget/FlowLayout.h"
-#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/HeadlineBar.h"
 #include "ui/common/widget/Notices.h"
 
-#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace quorate::ui {
 namespace {
 
 constexpr std::chrono::minutes kUpdatesReadEvery{10}; ///< a package manager needs seconds to answer
-constexpr int kDifferenceLines = 4;
+constexpr int kHostDifferenceLines = 4;
 constexpr int kUpdateHostRowsMax = 9;
 
 std::vector<Column<HostUpdates>> hostUpdateColumns(const Clock& clock)
@@ -78,7 +76,7 @@ UpdatesPage::UpdatesPage(const UiContext& context, QWidget* parent)
     , m_survey(
           *this, context.clock,
           [this](service::ClusterService& of) {
-              m_sentence->setText(tr("Checking for updates…"));
+              m_headline->setContent({Glyph::Turning, Tone::Accent, tr("Checking for updates…")});
               return m_context.upgrades.updates(of.status()->identity.id,
                                                 std::exchange(m_refreshesIndex, false));
           },
@@ -88,14 +86,11 @@ UpdatesPage::UpdatesPage(const UiContext& context, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(theme.px(12));
-    m_sentence = new TextLabel(theme, TextStyle::Sentence, {}, this);
-    m_sentence->setObjectName(QStringLiteral("updatesSentence"));
-    m_sentence->setWordWrap(true);
-    column->addWidget(m_sentence);
+    m_headline = new HeadlineBar(theme, "updatesHeadline", this);
+    column->addWidget(m_headline);
     m_notice = new NoticeBar(theme, this);
     m_notice->setObjectName(QStringLiteral("updatesNotice"));
     column->addWidget(m_notice);
-    column->addLayout(makeButtons());
     m_model = new SnapshotTableModel<HostUpdates>(
         hostUpdateColumns(context.clock), [](const HostUpdates& row) { return row.node.value; },
         this);
@@ -111,36 +106,15 @@ UpdatesPage::UpdatesPage(const UiContext& context, QWidget* parent)
     m_updates = new UpdatesCard(theme, tr("Pending updates"), this);
     column->addWidget(m_updates);
     m_differencesCard = new Card(theme, tr("Differences between hosts"), this);
-    m_differences = new CodeView(theme, CodeView::Mode::Text, kDifferenceLines, m_differencesCard);
+    m_differences =
+        new CodeView(theme, CodeView::Mode::Text, kHostDifferenceLines, m_differencesCard);
     m_differences->setAccessibleName(tr("Differences between hosts"));
     m_differencesCard->add(m_differences);
     column->addWidget(m_differencesCard);
     column->addStretch(1);
 }
 
-QLayout* UpdatesPage::makeButtons()
-{
-    m_patch = new QPushButton(tr("Patch hosts…"), this);
-    m_patch->setObjectName(QStringLiteral("patchHostsButton"));
-    m_patch->setProperty("kind", QStringLiteral("primary"));
-    m_patch->setToolTip(
-        tr("Creates a plan for the selected hosts, or else for those that need it"));
-    connect(m_patch, &QPushButton::clicked, this, [this] {
-        Q_EMIT linkChosen(
-            QStringLiteral("plan:%1:%2").arg(m_procedure.value, hostsToPatch().join(u',')));
-    });
-    m_refresh = new QPushButton(tr("Refresh package indexes"), this);
-    m_refresh->setObjectName(QStringLiteral("refreshIndexesButton"));
-    connect(m_refresh, &QPushButton::clicked, this, [this] {
-        m_refreshesIndex = true;
-        m_survey.askSoon();
-        refresh();
-    });
-    auto* row = new FlowLayout(m_context.theme.px(8));
-    row->addWidget(m_patch);
-    row->addWidget(m_refresh);
-    return row;
-}
+void UpdatesPage::takeFocus() { m_table->setFocus(); }
 
 QStringList UpdatesPage::hostsToPatch() const
 {
@@ -170,11 +144,30 @@ void UpdatesPage::showEvent(QShowEvent* event)
 
 void UpdatesPage::refresh()
 {
+    using enum BarAction::Rank;
     m_survey.keepUp(cluster());
     const bool mayChange = cluster() != nullptr && !cluster()->status()->readOnly;
-    m_refresh->setEnabled(mayChange);
-    m_refresh->setToolTip(mayChange ? QString() : tr("The cluster is read-only"));
-    m_patch->setEnabled(mayChange && !hostsToPatch().isEmpty());
+    const QString readOnly = mayChange ? QString() : tr("The cluster is read-only");
+    BarActions actions{{QStringLiteral("closeUpdatesButton"), tr("Back"),
+                        [this] { Q_EMIT linkChosen(QStringLiteral("upgrade")); }, Beside},
+                       {QStringLiteral("refreshIndexesButton"), tr("Refresh package indexes"),
+                        [this] {
+                            m_refreshesIndex = true;
+                            m_survey.askSoon();
+                            refresh();
+                        },
+                        Beside, readOnly, mayChange}};
+    if (const QString hosts = hostsToPatch().join(u',');
+        !m_procedure.isEmpty() && !hosts.isEmpty()) {
+        actions.push_back(
+            {QStringLiteral("patchHostsButton"), tr("Patch hosts…"),
+             [this, hosts] {
+                 Q_EMIT linkChosen(QStringLiteral("plan:%1:%2").arg(m_procedure.value, hosts));
+             },
+             Primary, tr("Creates a plan for the selected hosts, or else for those that need it"),
+             mayChange});
+    }
+    m_headline->setActions(std::move(actions));
 }
 
 void UpdatesPage::showSurvey()
@@ -182,8 +175,10 @@ void UpdatesPage::showSurvey()
     const TimePoint now = m_context.clock.now();
     const UpdateSurvey hosts =
         m_survey.error() ? UpdateSurvey() : m_survey.value().value_or(UpdateSurvey());
-    m_sentence->setText(hosts.empty() ? QString()
-                                      : product::updatesSentence(hosts, now).translated());
+    const bool isUrgent = !product::patchNews(hosts, now).parts().isEmpty();
+    m_headline->setContent(
+        {isUrgent ? Glyph::Triangle : Glyph::None, Tone::Warn,
+         hosts.empty() ? QString() : product::updatesSentence(hosts, now).translated()});
     if (m_survey.error()) {
         m_notice->setError(*m_survey.error());
     } else {
@@ -209,9 +204,8 @@ void UpdatesPage::showSurvey()
             > 0) {
             m_procedure = id;
         }
-        refresh();
     }
-    m_patch->setVisible(!m_procedure.isEmpty());
+    refresh();
 }
 
 } // namespace quorate::ui

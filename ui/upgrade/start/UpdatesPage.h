@@ -6,12 +6,11 @@
 #include "ui/cluster/Reading.h"
 #include "ui/common/table/SnapshotTableModel.h"
 
-class QPushButton;
-
 namespace quorate::ui {
 
 class Card;
 class CodeView;
+class HeadlineBar;
 class NoticeBar;
 class TableView;
 class UpdatesCard;
@@ -22,6 +21,7 @@ class UpdatesPage final : public Pane {
 
 public:
     UpdatesPage(const UiContext& context, QWidget* parent);
+    void takeFocus();
 
 protected:
     void refresh() override;
@@ -29,15 +29,12 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    QLayout* makeButtons();
     void showSurvey();
     /// The selected hosts, or else those that need it.
     [[nodiscard]] QStringList hostsToPatch() const;
 
     const UiContext& m_context;
-    TextLabel* m_sentence = nullptr;
-    QPushButton* m_refresh = nullptr;
-    QPushButton* m_patch = nullptr;
+    HeadlineBar* m_headline = nullptr;
     NoticeBar* m_notice = nullptr;
     TableView* m_table = nullptr;
     SnapshotTableModel<HostUpdates>* m_model = nullptr;

@@ -171,6 +171,7 @@ void UpgradeController::beginWithMethod(const ProcedureId& id)
 {
     if (!m_files.isStaging() && std::ranges::count(m_methods, id, &procedure::Procedure::id) > 0) {
         chooseMethod(id);
+        m_nodes.reset(); // they were chosen for an earlier request
         showOptions();
     }
 }

@@ -27,6 +27,9 @@ using Page = UpgradeController::Page;
 
 namespace {
 
+/// After this pause, a click in the same place is a new decision.
+constexpr Millis kClickPause = Seconds(2);
+
 /// In the order of Page.
 QStringList stepTitles()
 {
@@ -81,7 +84,7 @@ QWidget* UpgradeWizard::makeFooter()
     auto* column = new QVBoxLayout(footer);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(m_context.theme.px(8));
-    auto* row = m_buttons = new QHBoxLayout;
+    auto* row = new QHBoxLayout;
     row->setSpacing(m_context.theme.px(8));
     auto* leave = new QPushButton(tr("Discard"), footer);
     leave->setObjectName(QStringLiteral("wizardCloseButton"));
@@ -113,9 +116,9 @@ QWidget* UpgradeWizard::makeFooter()
     m_next->installEventFilter(this);
     row->addWidget(leave);
     row->addWidget(m_back);
-    row->addWidget(m_next);
     row->addWidget(m_consentLabel, 1);
     row->addWidget(m_consent);
+    row->addWidget(m_next);
     column->addLayout(row);
     connect(leave, &QPushButton::clicked, this, &UpgradeWizard::close);
     connect(m_lead, &QPushButton::clicked, this, [this] {
@@ -139,15 +142,17 @@ QString UpgradeWizard::nextText() const
     return plan ? captionOf(procedure::summarise(*plan).action.translated()) : tr("Start run");
 }
 
-/// A click that led to the last page must not start the run if it is repeated, wherever it was.
+/// A click that led to the last page must not start the run if it is repeated.
 bool UpgradeWizard::eventFilter(QObject* watched, QEvent* event)
 {
     const auto* mouse = dynamic_cast<QMouseEvent*>(event);
-    if (mouse != nullptr && !m_controller->nextPage()
-        && event->type() != QEvent::MouseButtonRelease) {
+    if (mouse != nullptr && !m_controller->nextPage() && event->type() != QEvent::MouseButtonRelease
+        && event->type() != QEvent::MouseMove) {
+        const TimePoint now = m_context.clock.now();
+        const int moved = (mouse->globalPosition().toPoint() - m_turnedAt).manhattanLength();
+        const bool isSoon = now - std::exchange(m_restlessAt, now) < kClickPause;
         return event->type() == QEvent::MouseButtonDblClick
-               || (mouse->globalPosition().toPoint() - m_turnedAt).manhattanLength()
-                      < QApplication::startDragDistance();
+               || (isSoon && moved < QApplication::startDragDistance());
     }
     return QWidget::eventFilter(watched, event);
 }
@@ -176,10 +181,8 @@ void UpgradeWizard::refreshFooter()
 {
     const bool startsRun = !m_controller->nextPage();
     const auto& plan = m_controller->plan();
-    if (const int place = startsRun ? m_buttons->count() - 1 : m_buttons->indexOf(m_back) + 1;
-        m_buttons->indexOf(m_next) != place) {
-        m_buttons->removeWidget(m_next);
-        m_buttons->insertWidget(place, m_next);
+    if (!startsRun || !m_next->isEnabled()) {
+        m_restlessAt = m_context.clock.now();
     }
     m_back->setEnabled(m_controller->page() != m_controller->firstPage()
                        && !m_controller->files().isStaging());

@@ -5,7 +5,6 @@
 
 #include <QWidget>
 
-class QBoxLayout;
 class QLineEdit;
 class QPushButton;
 
@@ -17,7 +16,7 @@ class TextLabel;
 class WizardPage;
 
 /// The wizard's frame: a page, Back and Next, and the reason if Next is disabled. On the last page,
-/// Next moves to the other side and starts the run.
+/// Next starts the run.
 class UpgradeWizard final : public QWidget {
     Q_OBJECT
 
@@ -53,10 +52,10 @@ private:
     QPushButton* m_lead = nullptr; ///< jumps to whatever blocks Next
     QPushButton* m_back = nullptr;
     QPushButton* m_next = nullptr;
-    QBoxLayout* m_buttons = nullptr;
     TextLabel* m_consentLabel = nullptr;
     QLineEdit* m_consent = nullptr;
-    QPoint m_turnedAt; ///< where the pointer was when this page appeared
+    QPoint m_turnedAt;      ///< where the pointer was when this page appeared
+    TimePoint m_restlessAt; ///< when Next last became usable, or ignored a click
     bool m_wasBusy = false;
 };
 
