@@ -3,6 +3,7 @@
 quorate_library(NAME scenes
   SOURCES
     CertificateScenes.cpp
+    ConnectScenes.cpp
     MeteringScenes.cpp
     NodeScenes.cpp
     PodScenes.cpp

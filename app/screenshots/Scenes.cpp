@@ -325,6 +325,7 @@ QWidget* hostsDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme)
         return nullptr;
     }
     dialog->findChild<QPushButton*>(QStringLiteral("hostsButton"))->click();
+    dialog->findChild<ui::HostsPage*>()->fill(QStringLiteral("ciphertrust"), {});
     dialog->findChild<QPlainTextEdit*>(QStringLiteral("hostsEdit"))
         ->setPlainText(QStringLiteral("cm-1.example.com\ncm-2.example.com\ncm-3.example.com"));
     return dialog;
@@ -501,7 +502,7 @@ std::vector<Scene> catalogue()
                           return stage->window->findChild<QDialog*>();
                       }});
     for (auto part : {runScenes(), certificateScenes(), podScenes(), productScenes(),
-                      troubleScenes(), meteringScenes(), sshScenes(), nodeScenes()}) {
+                      troubleScenes(), meteringScenes(), sshScenes(), nodeScenes(), connectScenes()}) {
         std::ranges::move(part, std::back_inserter(scenes));
     }
     return scenes;

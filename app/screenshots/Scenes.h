@@ -50,6 +50,7 @@ struct Scene {
 };
 [[nodiscard]] std::vector<Scene> catalogue();
 [[nodiscard]] std::vector<Scene> certificateScenes(); ///< part of catalogue()
+[[nodiscard]] std::vector<Scene> connectScenes();     ///< part of catalogue()
 [[nodiscard]] std::vector<Scene> podScenes();         ///< part of catalogue()
 [[nodiscard]] std::vector<Scene> nodeScenes();        ///< part of catalogue()
 [[nodiscard]] std::vector<Scene> troubleScenes();     ///< part of catalogue()

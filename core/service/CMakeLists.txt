@@ -82,6 +82,7 @@ quorate_library(NAME service
     change/ServiceChanges.cpp
     change/StepEntries.cpp
     cluster/Account.cpp
+    cluster/AnyService.cpp
     cluster/CheckVerdict.cpp
     cluster/ClusterRegistry.h
     cluster/ClusterService.h
@@ -90,6 +91,7 @@ quorate_library(NAME service
     cluster/ConnectionEdit.cpp
     cluster/Doors.cpp
     cluster/Environments.cpp
+    cluster/HostForm.cpp
     cluster/HostList.cpp
     cluster/HostReport.cpp
     cluster/HostSurvey.cpp

@@ -8,6 +8,7 @@
 #include "core/simulate/ModelRules.h"
 
 #include <algorithm>
+#include <span>
 
 namespace quorate::simulate {
 
@@ -22,6 +23,26 @@ bool isRestartedLater(const procedure::Plan& plan, const procedure::PlanStep& in
                        [&install](const procedure::PlanStep& step) {
                            return step.node == install.node && effectsOf(step).restarts;
                        });
+}
+
+/// Whether the plan expects the node to be healthy after `work` while this cleanup task is open, as
+/// it does before `resume`.
+bool isAwaitedWhileOpen(const procedure::Plan& plan, const procedure::PlanStep& work,
+                        const QString& obligation)
+{
+    for (const procedure::PlanStep& step :
+         std::span(&work, plan.steps.data() + plan.steps.size())) {
+        if (step.node && step.node != work.node) {
+            continue;
+        }
+        if (step.opensObligation == obligation || step.closesObligation == obligation) {
+            return false;
+        }
+        if (step.kind == procedure::StepKind::WaitBack) {
+            return true;
+        }
+    }
+    return false;
 }
 
 } // namespace
@@ -94,6 +115,11 @@ void ModelJobs::end(const ModelOperation& job, TimePoint now)
     }
     if (effects.takesAway && own.neverReturns) {
         return;
+    }
+    if (effects.takesAway || effects.restarts || effects.installs) {
+        std::erase_if(own.stopped, [&](const QString& obligation) {
+            return isAwaitedWhileOpen(m_plan, *job.step, obligation);
+        });
     }
     // If no action claims to restart anything, the package manager does it.
     if ((effects.restarts && !effects.reboots)

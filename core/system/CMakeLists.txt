@@ -17,6 +17,7 @@ quorate_library(NAME system
     HostChecks.cpp
     Jq.cpp
     Library.cpp
+    OwnText.cpp
     PollResult.cpp
     read/Access.cpp
     read/Actions.cpp
@@ -30,6 +31,7 @@ quorate_library(NAME system
     Request.cpp
     Review.cpp
     ScriptTools.cpp
+    SettingFields.cpp
     Settings.cpp
     StandardProcedures.cpp
     Tasks.cpp

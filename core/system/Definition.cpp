@@ -4,6 +4,7 @@
 #include "core/base/PlainFile.h"
 #include "core/procedure/load/Released.h"
 #include "core/procedure/yaml/YamlMerge.h"
+#include "core/system/OwnText.h"
 #include "core/system/read/Sections.h"
 
 #include <QCryptographicHash>
@@ -160,18 +161,6 @@ Definition readSections(yaml::Report& report, const yaml::Node& root,
     return out;
 }
 
-/// The fields that only people read, the procedures, which plans pin, and the tasks, which only
-/// name actions. Any other field is part of the digest.
-bool isWording(const QString& path)
-{
-    static const QStringList paths = detail::fields(
-        {"/title", "/former-sha256", "/settings/title", "/ssh/hold/advice",
-         "/certificate/instructions", "/procedures", "/probe/title", "/recovery", "/tasks"});
-    static const QRegularExpression title(
-        word("^/(actions|kinds|preflight|components)/[^/]+/(title|cure)$"));
-    return paths.contains(path) || path.contains(title);
-}
-
 /// The values of a file without its comments, layout and wording. Saved plans and accepted
 /// definitions hold a hash of this, so its form cannot change.
 QByteArray executedPart(const yaml::Node& node, const QString& path)
@@ -199,6 +188,18 @@ QByteArray executedPart(const yaml::Node& node, const QString& path)
 }
 
 } // namespace
+
+/// The fields that only people read, the procedures, which plans pin, and the tasks, which only
+/// name actions. Any other field is part of the digest.
+bool isWording(const QString& path)
+{
+    static const QStringList paths = detail::fields(
+        {"/title", "/former-sha256", "/settings/title", "/settings/label", "/ssh/hold/advice",
+         "/certificate/instructions", "/procedures", "/probe/title", "/recovery", "/tasks"});
+    static const QRegularExpression title(
+        word("^/(actions|kinds|preflight|components)/[^/]+/(title|cure)$"));
+    return paths.contains(path) || path.contains(title);
+}
 
 Result<Definition> parseDefinition(const QByteArray& yamlText, const QString& fileName,
                                    const FunctionFiles& functions, std::vector<Error>* errors)

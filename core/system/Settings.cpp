@@ -4,6 +4,7 @@
 #include "core/domain/ClusterFile.h"
 #include "core/procedure/yaml/YamlReader.h"
 #include "core/system/Findings.h"
+#include "core/system/SettingFields.h"
 
 namespace quorate::systems {
 namespace {
@@ -59,13 +60,13 @@ Result<AvailabilityRules> rulesWith(const Definition& definition, const Variable
     for (const Setting& setting : definition.settings) {
         if (values.try_emplace(setting.id, setting.defaultValue).first->second.trimmed().isEmpty()
             && setting.isRequired) {
-            missing.append(Text::layout("%1 (%2)").arg(setting.id, setting.title));
+            missing.append(Text::layout("%1 (%2)").arg(labelOf(definition, setting), setting.id));
         }
     }
     if (!missing.isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-setting"),
                     Text::tr("These settings are required: %1").arg(Text::join(missing, "; ")),
-                    Text::tr("Give them when you connect"));
+                    Text::tr("Enter a value for each"));
     }
     AvailabilityRules rules = definition.rules;
     for (const auto& [index, id] : definition.ruleSettings) {

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What "package: {kind: KIND}" adds to a system definition that has a service.
 settings:
-  - {id: companion-packages, title: Further packages that belong to the product (names or patterns), default: ""}
+  - {id: companion-packages, label: Further packages, title: Further packages that belong to the product (names or patterns), default: ""}
 
 package:
   # The version of NAME_VERSION_ARCHITECTURE.deb, or else the first dotted number.

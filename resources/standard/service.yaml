@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What "service: UNIT" adds to a system definition.
 settings:
-  - {id: unit, title: Name of the systemd service, default: ""}
-  - {id: program, title: Path of the program, default: ""}
-  - {id: installed-by, title: "How the program was installed (deb, rpm, tarball, pip or container)", default: ""}
-  - {id: packages, title: Names of the packages that contain the program, default: ""}
+  - {id: unit, label: Service, title: Name of the systemd service, default: ""}
+  - {id: program, label: Program, title: Path of the program, default: ""}
+  - {id: installed-by, label: Installed by, title: "How the program was installed (deb, rpm, tarball, pip or container)", default: ""}
+  - {id: packages, label: Packages, title: Names of the packages that contain the program, default: ""}
 
 discover:
   answers:

@@ -200,8 +200,11 @@ case_service() {
     >/etc/nats-server.conf; systemctl enable nats-server; systemctl restart nats-server'
   new=$(next_revision_of nats-server)
   lab repository "$new"
-  refused bad-setting connect --system service --ssh-config lab/ssh_config "${settings[@]}" host-1 host-2
-  expect_output min-up
+  refused bad-setting connect --system service --ssh-config lab/ssh_config --setting unit=nats-server host-1 host-2
+  expect_output health
+  exits 1 ctl discover host-1 --ssh-config lab/ssh_config
+  expect_output '^nats-server  *nats-server .*4222, 6060, 6222, 8222'
+  expect_no_match "a service of the base system is offered" '^\(ssh\|systemd-\)' "$output"
   connect service "${settings[@]}" --setting min-up=1
   record_host service nats 1 "${settings[@]}" --setting min-up=1
   ctl cluster edit --setting min-up=2

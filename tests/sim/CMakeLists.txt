@@ -5,6 +5,7 @@ quorate_test(NAME sim_run IN simulation_tests LABEL sim PLACES 2 TIMEOUT 1500
     ../unit/run/RunPlans.cpp
     AdmissionTest.cpp
     BatchTest.cpp
+    GuideTest.cpp
     KindsTest.cpp
     MaintenanceTest.cpp
     MutationTest.cpp

@@ -251,6 +251,17 @@ Result<procedure::Plan> planOfSystem(const systems::Definition& system,
 
 } // namespace
 
+std::vector<Result<procedure::Plan>> plansOfSystem(const systems::Definition& system)
+{
+    std::vector<Result<procedure::Plan>> plans;
+    for (const Result<procedure::Procedure>& read : systems::readProcedures(system)) {
+        plans.push_back(read.and_then([&system](const procedure::Procedure& each) {
+            return planOfSystem(system, each, std::nullopt);
+        }));
+    }
+    return plans;
+}
+
 std::vector<procedure::Plan> batchPlans(int workers, const QString& batch,
                                         const OnPlanned& onPlanned)
 {

@@ -3,6 +3,7 @@
 
 #include "core/procedure/plan/Planner.h"
 #include "core/simulate/Scenarios.h"
+#include "core/system/Definition.h"
 
 #include <map>
 
@@ -23,6 +24,9 @@ using OnPlanned = std::function<void(const procedure::Plan&, const procedure::Pr
 /// Those that can be planned for about this many nodes; nullopt: all, each for its usual number.
 std::vector<procedure::Plan> systemPlansFor(std::optional<int> nodes,
                                             const OnPlanned& onPlanned = {});
+
+/// One for each procedure of a definition, or why it is invalid or cannot be planned.
+std::vector<Result<procedure::Plan>> plansOfSystem(const systems::Definition& system);
 
 /// kubeadm's upgrade and patch, with three control planes and this value of `batch`.
 std::vector<procedure::Plan> batchPlans(int workers, const QString& batch,

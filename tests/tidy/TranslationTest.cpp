@@ -79,7 +79,8 @@ TextList textsOf(const procedure::Procedure& each)
 /// Also finds the texts that no shipped procedure uses.
 void addProse(const procedure::yaml::Node& node, TextList& texts)
 {
-    static const QStringList keys = test::text("title phase cure impact undo text").split(u' ');
+    static const QStringList keys =
+        test::text("title label phase cure impact undo text").split(u' ');
     for (const procedure::yaml::Entry& entry : node.entries) {
         if (keys.contains(entry.key)) {
             texts << Text::fromData(entry.value.text.trimmed());

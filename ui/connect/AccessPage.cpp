@@ -3,16 +3,16 @@
 
 #include "core/base/VisibleText.h"
 #include "ui/common/TypedPath.h"
-#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
+#include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/PageScroll.h"
+#include "ui/connect/FileRow.h"
 
-#include <QGridLayout>
+#include <QFormLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QToolButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -108,71 +108,33 @@ QWidget* AccessPage::makeLease()
 QWidget* AccessPage::makeFiles(const platform::Registration& access)
 {
     const Theme& theme = m_context.theme;
-    auto* part = new QWidget(this);
-    auto* column = columnOf(part, theme.px(6));
-    auto* toggle = new QToolButton(part);
-    toggle->setObjectName(QStringLiteral("moreButton"));
-    toggle->setText(access.texts.more.translated());
-    toggle->setCheckable(true);
-    toggle->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    toggle->setIcon(theme.icon(Glyph::ChevronRight, Tone::Muted));
-    auto* section = new QWidget(part);
-    auto* grid = new QGridLayout(section);
-    grid->setContentsMargins(theme.px(20), 0, 0, 0);
-    grid->setSpacing(theme.px(8));
+    auto* fold = new Fold(theme, nullptr, "moreButton", access.texts.more.translated(), this);
+    auto* section = new QWidget(fold);
+    auto* form = new QFormLayout(section);
+    form->setContentsMargins(theme.px(20), 0, 0, 0);
     m_fields.clear();
     for (const platform::Option& option : access.options) {
-        if (!option.label.isEmpty()) {
-            m_fields.push_back(addFile(grid, option));
+        if (const QString label = option.label.translated(); !label.isEmpty()) {
+            auto* field = m_fields.emplace_back(new QLineEdit(section));
+            field->setObjectName(QString::fromLatin1(option.name));
+            field->setAccessibleName(label);
+            form->addRow(label, makeFileRow(m_context, field, {}, label,
+                                            {tr("PEM files (*.pem *.crt *.key *.cer)"),
+                                             tr("All files (*)")}));
+            connect(field, &QLineEdit::textChanged, this, &AccessPage::changed);
         }
     }
     auto* hint = new TextLabel(theme, TextStyle::Body, access.texts.moreHint.translated(), section,
                                Tone::Muted);
     hint->setWordWrap(true);
-    grid->addWidget(hint, grid->rowCount(), 0, 1, 3);
-    section->hide();
-    column->addWidget(toggle);
-    column->addWidget(section);
-    part->setVisible(!m_fields.empty());
-    connect(toggle, &QToolButton::toggled, this, [this, toggle, section](bool isOpen) {
-        toggle->setIcon(
-            m_context.theme.icon(isOpen ? Glyph::ChevronDown : Glyph::ChevronRight, Tone::Muted));
-        section->setVisible(isOpen);
-        if (isOpen) { // only grow, so a size set by the user is kept
-            PageScroll::letGrow(section);
-            window()->resize(window()->size().expandedTo(window()->sizeHint()));
-        }
+    form->addRow(hint);
+    fold->add(section);
+    fold->setVisible(!m_fields.empty());
+    connect(fold->findChild<QPushButton*>(), &QPushButton::toggled, this, [this, section] {
+        PageScroll::letGrow(section); // only grow, so a size set by the user is kept
+        window()->resize(window()->size().expandedTo(window()->sizeHint()));
     });
-    return part;
-}
-
-QLineEdit* AccessPage::addFile(QGridLayout* grid, const platform::Option& option)
-{
-    const int row = grid->rowCount();
-    const QString label = option.label.translated();
-    auto* words = new TextLabel(m_context.theme, TextStyle::Body, label, grid->parentWidget());
-    auto* field = new QLineEdit(grid->parentWidget());
-    field->setObjectName(QString::fromLatin1(option.name));
-    field->setAccessibleName(label);
-    words->setBuddy(field);
-    auto* browse = new QPushButton(tr("Choose…"), grid->parentWidget());
-    browse->setAccessibleName(tr("Choose a file: %1").arg(label));
-    grid->addWidget(words, row, 0);
-    grid->addWidget(field, row, 1);
-    grid->addWidget(browse, row, 2);
-    connect(field, &QLineEdit::textChanged, this, &AccessPage::changed);
-    connect(browse, &QPushButton::clicked, this, [this, field, label] {
-        m_context.dialogs.askOpenFile(
-            {.title = label,
-             .fileName = {},
-             .filters = {tr("PEM files (*.pem *.crt *.key *.cer)"), tr("All files (*)")}},
-            [field](const QString& path) {
-                if (!path.isEmpty()) {
-                    field->setText(path);
-                }
-            });
-    });
-    return field;
+    return fold;
 }
 
 /// Fills in the selected entry's namespace, unless the user has typed one.

@@ -8,7 +8,6 @@
 #include <QPointer>
 #include <QWidget>
 
-class QGridLayout;
 class QLineEdit;
 
 namespace quorate::ui {
@@ -37,7 +36,6 @@ private:
     QWidget* makeEntries();
     QWidget* makeLease();
     QWidget* makeFiles(const platform::Registration& access);
-    QLineEdit* addFile(QGridLayout* grid, const platform::Option& option);
     void fillLease();
 
     const UiContext& m_context;

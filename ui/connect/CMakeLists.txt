@@ -20,6 +20,8 @@ quorate_library(NAME ui_connect
     HostsPage.cpp
     HostsPage.h
     PromptDialog.cpp
+    ServicePage.cpp
+    ServicePage.h
     SettingsForm.cpp
     SettingsForm.h
     SourcePage.cpp

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/system/Definition.h"
+#include "core/service/cluster/Systems.h"
 #include "ui/common/theme/Theme.h"
 
 #include <QWidget>
@@ -13,14 +13,14 @@ namespace quorate::ui {
 class CodeView;
 class TextLabel;
 
-/// Shows every command of a system definition before it is accepted.
+/// Shows a definition's own commands, or how they have changed, before it is accepted.
 class CommandsPage final : public QWidget {
     Q_OBJECT
 
 public:
     CommandsPage(const Theme& theme, QWidget* parent);
     /// Clears the check box if the definition differs from the one shown.
-    void review(const systems::Definition& definition);
+    void review(const service::Systems& all, const systems::Definition& definition);
     [[nodiscard]] bool isReviewed() const;
 
 Q_SIGNALS:
@@ -28,6 +28,9 @@ Q_SIGNALS:
 
 private:
     QByteArray m_sha256;
+    QString m_own;
+    QString m_whole;
+    QCheckBox* m_showsWhole = nullptr;
     TextLabel* m_hint = nullptr;
     CodeView* m_commands = nullptr;
     QCheckBox* m_reviewed = nullptr;

@@ -2,6 +2,7 @@
 #include "ui/connect/ConnectController.h"
 
 #include "core/domain/PlatformFacts.h"
+#include "core/service/cluster/HostForm.h"
 #include "ui/common/Format.h"
 #include "ui/connect/HostLines.h"
 
@@ -184,24 +185,37 @@ void ConnectController::useAddress(const QString& address)
 void ConnectController::discover(const service::HostList& list)
 {
     begin();
+    m_surveyed = list;
     m_request.file.name = nodeOfHost(list.hosts.first()).value_or(ClusterFileNode()).name;
     setState(State::Working);
-    deliver(service::surveyHost(*m_context.systems, list, this), this,
+    deliver(service::discoverHost(*m_context.systems, list, this), this,
             std::bind_front(&ConnectController::showSurvey, this));
 }
 
 void ConnectController::showSurvey(const Result<service::HostSurvey>& survey)
 {
     m_survey = survey.value_or(service::HostSurvey());
+    m_form = State::Hosts;
+    m_warnings = survey ? survey->remarks() : TextList();
     if (!survey) {
         setState(State::Source, survey.error());
-    } else if (survey->found.empty()) {
-        m_warnings = survey->remarks();
+    } else if (!survey->found.empty()) {
+        setState(State::Found);
+    } else if (!survey->services.empty()) {
+        m_form = State::Service;
+        showTests();
+    } else {
         m_warnings.append(Text::tr("Try another member, or choose the product yourself."));
         setState(State::Source);
-    } else {
-        setState(State::Found);
     }
+}
+
+void ConnectController::reviewUnchecked()
+{
+    begin();
+    m_origin = Origin::Survey;
+    m_request.file.system.id = m_survey.unaccepted().value(0);
+    tryConnect();
 }
 
 bool ConnectController::offerOtherSystems()
@@ -227,10 +241,16 @@ void ConnectController::edit(service::ClusterService& cluster)
 
 void ConnectController::chooseHosts()
 {
-    ++m_testRound;
-    m_tests.clear();
+    m_form = State::Hosts;
     m_warnings.clear();
-    setState(State::Hosts);
+    showTests();
+}
+
+void ConnectController::showTests(std::vector<service::HostReport> tests)
+{
+    ++m_testRound;
+    m_tests = std::move(tests);
+    setState(m_form);
 }
 
 void ConnectController::testHosts(const QString& system, const service::HostList& list)
@@ -248,10 +268,10 @@ void ConnectController::beginHosts(Origin origin, const QString& system,
 {
     auto file =
         m_context.systems->find(system).and_then([&list](const systems::DefinitionPtr& found) {
-            return service::clusterOfHosts(*found, list);
+            return service::checkedCluster(*found, list);
         });
     if (!file) {
-        setState(State::Hosts, file.error());
+        setState(m_form, file.error());
         return;
     }
     // What was accepted and typed for a test also holds for connecting the same hosts.
@@ -270,8 +290,8 @@ void ConnectController::beginHosts(Origin origin, const QString& system,
 
 ConnectController::State ConnectController::stateAfterFailure() const
 {
-    if (m_origin != Origin::Source) {
-        return State::Hosts;
+    if (m_origin == Origin::Hosts || m_origin == Origin::Test) {
+        return m_form;
     }
     return m_request.known && factsOf(m_request.file.platform).usesSsh ? State::Failed
                                                                        : State::Source;
@@ -317,7 +337,7 @@ void ConnectController::startTests()
     if (!m_definition->https) {
         auto opened =
             m_context.systems->open(m_definition, m_request.file, m_request.secrets, m_edited);
-        opened ? pollHosts(*std::move(opened)) : setState(State::Hosts, opened.error());
+        opened ? pollHosts(*std::move(opened)) : setState(m_form, opened.error());
         return;
     }
     setState(State::Working);
@@ -347,13 +367,18 @@ void ConnectController::pollHosts(std::shared_ptr<platform::Platform> opened)
                     }
                 });
     }
-    setState(State::Hosts);
+    setState(m_form);
 }
 
 void ConnectController::tryConnect()
 {
-    if (m_context.systems != nullptr && factsOf(m_request.file.platform).hasDefinitions
-        && !checkDefinition()) {
+    const bool needsDefinition =
+        m_origin == Origin::Survey || factsOf(m_request.file.platform).hasDefinitions;
+    if (m_context.systems != nullptr && needsDefinition && !checkDefinition()) {
+        return;
+    }
+    if (m_origin == Origin::Survey) {
+        discover(m_surveyed);
         return;
     }
     if (m_origin == Origin::Test) {
@@ -486,8 +511,9 @@ bool ConnectController::canGoBack() const
 
 void ConnectController::goBack()
 {
-    if (m_state != State::Hosts && m_origin != Origin::Source) {
-        chooseHosts();
+    if (m_state != m_form && stateAfterFailure() == m_form) {
+        m_warnings.clear();
+        showTests();
     } else {
         backToSource();
     }

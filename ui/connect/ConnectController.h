@@ -27,7 +27,8 @@ public:
         Password,
         Environment,
         Connected,
-        Found, ///< the systems on one host, and the members that it reports
+        Found,   ///< the systems on one host, and the members that it reports
+        Service, ///< takes the place of Hosts for one of the services on that host
         Hosts,
         Problems, ///< connected, but `tests` has something to read first
         Commands, ///< a system definition must be accepted before anything runs
@@ -92,11 +93,12 @@ public:
     /// Enters state Hosts. From then on, `useHosts` changes this cluster.
     void edit(service::ClusterService& cluster);
     void acceptProblems(); ///< in state Problems
-    /// Enters state Hosts, and discards the last test.
     /// After connecting: returns to the other systems that the host runs, if there are any.
     [[nodiscard]] bool offerOtherSystems();
-    void chooseHosts();
-    /// Polls each host once and returns to state Hosts. Nothing is stored.
+    void reviewUnchecked(); ///< shows a definition that `discover` could not use, then repeats it
+    void chooseHosts();     ///< enters state Hosts, and discards the last test
+    void showTests(std::vector<service::HostReport> tests = {}); ///< in state Hosts or Service
+    /// Polls each host once and returns to that state. Nothing is stored.
     void testHosts(const QString& system, const service::HostList& list);
     void useHosts(const QString& system, const service::HostList& list);
     void acceptDefinition(); ///< in state Commands: accepts what was shown, and continues
@@ -107,7 +109,7 @@ Q_SIGNALS:
     void connected(const quorate::ClusterId& id);
 
 private:
-    enum class Origin { Source, Hosts, Test };
+    enum class Origin { Source, Hosts, Test, Survey };
 
     void setState(State state, std::optional<Error> problem = std::nullopt);
     [[nodiscard]] bool useAccessData(const QString& path);
@@ -139,7 +141,9 @@ private:
     systems::DefinitionPtr m_definition;
     std::shared_ptr<platform::Platform> m_tested;
     std::vector<service::HostReport> m_tests;
+    service::HostList m_surveyed;
     service::HostSurvey m_survey;
+    State m_form = State::Hosts; ///< where the hosts are entered
     std::optional<ClusterId> m_edited;
     int m_testRound = 0; ///< used to drop the answers of an earlier test
 };

@@ -12,6 +12,7 @@
 #include "ui/connect/FoundPage.h"
 #include "ui/connect/HostLines.h"
 #include "ui/connect/HostsPage.h"
+#include "ui/connect/ServicePage.h"
 #include "ui/connect/SourcePage.h"
 
 #include <QButtonGroup>
@@ -30,17 +31,6 @@
 namespace quorate::ui {
 
 using State = ConnectController::State;
-
-namespace {
-
-constexpr int kContextPage = 4; ///< page index, in the order the constructor adds pages
-constexpr int kProgramPage = 5;
-constexpr int kEnvironmentPage = 6;
-constexpr int kHostsPage = 7;
-constexpr int kCommandsPage = 8;
-constexpr int kEmptyPage = 9;
-
-} // namespace
 
 ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
     : QDialog(parent)
@@ -64,26 +54,27 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
     column->addWidget(m_notice);
     m_pages = new PageStack(this);
     m_start = new SourcePage(context, m_pages);
-    m_pages->addWidget(m_start);
-    m_pages->addWidget(makeWorkingPage());
+    m_working = makeWorkingPage();
     m_trust = new FingerprintPage(context, *m_controller, m_pages);
-    m_pages->addWidget(m_trust);
-    m_pages->addWidget(makePasswordPage());
     m_access = new AccessPage(context, m_pages);
-    m_pages->addWidget(m_access);
-    m_pages->addWidget(makeProgramPage());
-    m_pages->addWidget(makeEnvironmentPage());
     m_hosts = new HostsPage(context, m_pages);
-    m_pages->addWidget(m_hosts);
     m_commands = new CommandsPage(theme, m_pages);
-    m_pages->addWidget(m_commands);
-    m_pages->addWidget(new QWidget(m_pages));
+    m_empty = new QWidget(m_pages);
     m_found = new FoundPage(theme, m_pages);
-    m_pages->addWidget(m_found);
-    m_pages->addWidget(makeProblemsPage());
+    m_service = new ServicePage(theme, m_pages);
+    for (QWidget* page : QWidgetList{m_start, m_working, m_trust, makePasswordPage(), m_access,
+                                     makeProgramPage(), makeEnvironmentPage(), m_hosts, m_commands,
+                                     m_empty, m_found, m_service, makeProblemsPage()}) {
+        m_pages->addWidget(page);
+    }
     column->addWidget(new PageScroll(m_pages, this), 1);
 
     column->addLayout(makeButtons());
+    for (QPushButton* button : findChildren<QPushButton*>()) {
+        if (!button->property("kind").isValid()) {
+            button->setProperty("kind", QStringLiteral("secondary"));
+        }
+    }
 
     connect(m_start, &SourcePage::changed, this, &ConnectDialog::refresh);
     connect(m_start, &SourcePage::productWanted, this, &ConnectDialog::chooseProduct);
@@ -92,6 +83,9 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
     connect(m_test, &QPushButton::clicked, this,
             [this] { m_controller->testHosts(m_hosts->system(), m_hosts->hostList()); });
     connect(m_hosts, &HostsPage::changed, m_controller, &ConnectController::chooseHosts);
+    connect(m_service, &ServicePage::changed, this, [this] { m_controller->showTests(); });
+    connect(m_notice, &NoticeBar::actionChosen, m_controller, &ConnectController::reviewUnchecked);
+    connect(m_product, &QPushButton::clicked, this, &ConnectDialog::chooseProduct);
     connect(m_cancel, &QPushButton::clicked, this, &ConnectDialog::cancel);
     connect(m_next, &QPushButton::clicked, this, &ConnectDialog::goOn);
     connect(m_trust, &FingerprintPage::changed, this, &ConnectDialog::refresh);
@@ -107,7 +101,6 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
         }
     });
     refresh();
-    m_start->setFocus();
 }
 
 QLayout* ConnectDialog::makeButtons()
@@ -124,7 +117,11 @@ QLayout* ConnectDialog::makeButtons()
     m_next->setObjectName(QStringLiteral("nextButton"));
     m_next->setDefault(true);
     m_next->setProperty("kind", QStringLiteral("primary"));
+    m_product = new QPushButton(tr("Choose a product…"), this);
+    m_product->setObjectName(QStringLiteral("productLink"));
+    m_product->setProperty("kind", QStringLiteral("link"));
     buttons->addWidget(m_back);
+    buttons->addWidget(m_product);
     buttons->addStretch(1);
     buttons->addWidget(m_cancel);
     buttons->addWidget(m_test);
@@ -132,41 +129,46 @@ QLayout* ConnectDialog::makeButtons()
     return buttons;
 }
 
-QWidget* ConnectDialog::makeProblemsPage()
+QWidget* ConnectDialog::makePage(const QWidgetList& parts)
 {
     auto* page = new QWidget(this);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
-    m_problems = new KeyValueList(m_context.theme, page);
-    m_problems->setObjectName(QStringLiteral("hostProblems"));
-    auto* hint = new TextLabel(
-        m_context.theme, TextStyle::Body,
-        tr("To correct a host or a setting, choose Cluster > Edit connection."), page, Tone::Muted);
-    hint->setWordWrap(true);
-    column->addWidget(m_problems);
-    column->addWidget(hint);
+    for (QWidget* part : parts) {
+        column->addWidget(part);
+    }
     column->addStretch(1);
     return page;
 }
 
+TextLabel* ConnectDialog::makeHint(const QString& text)
+{
+    auto* hint = new TextLabel(m_context.theme, TextStyle::Body, text, this, Tone::Muted);
+    hint->setWordWrap(true);
+    return hint;
+}
+
+QWidget* ConnectDialog::makeProblemsPage()
+{
+    m_problems = new KeyValueList(m_context.theme, this);
+    m_problems->setObjectName(QStringLiteral("hostProblems"));
+    const QString hint = tr("To correct a host or a setting, choose Cluster > Edit connection.");
+    return makePage({m_problems, makeHint(hint)});
+}
+
 QWidget* ConnectDialog::makeWorkingPage()
 {
-    auto* page = new QWidget(this);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    auto* bar = new QProgressBar(page);
+    auto* bar = new QProgressBar(this);
     bar->setRange(0, 0);
     bar->setTextVisible(false);
     bar->setAccessibleName(tr("Connecting to the nodes"));
-    column->addWidget(bar);
-    column->addStretch(1);
     connect(&m_context.clusters, &service::ClusterRegistry::waiting, this,
             [this](const Text& what) {
                 if (m_controller->state() == State::Working) {
                     m_notice->setNotice(Glyph::None, Tone::Muted, what.translated());
                 }
             });
-    return page;
+    return makePage({bar});
 }
 
 QWidget* ConnectDialog::makePasswordPage()
@@ -192,46 +194,31 @@ QWidget* ConnectDialog::makePasswordPage()
 
 QWidget* ConnectDialog::makeProgramPage()
 {
-    const Theme& theme = m_context.theme;
-    auto* page = new QWidget(this);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    m_program = new TextLabel(theme, TextStyle::Fixed, {}, page);
+    m_program = new TextLabel(m_context.theme, TextStyle::Fixed, {}, this);
     m_program->setObjectName(QStringLiteral("programLabel"));
     m_program->setAccessibleName(tr("Program"));
     m_program->setWordWrap(true);
     m_program->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_programHint = new TextLabel(theme, TextStyle::Body, {}, page, Tone::Muted);
-    m_programHint->setWordWrap(true);
-    column->addWidget(m_program);
-    column->addWidget(m_programHint);
-    column->addStretch(1);
-    return page;
+    m_programHint = makeHint({});
+    return makePage({m_program, m_programHint});
 }
 
 QWidget* ConnectDialog::makeEnvironmentPage()
 {
-    const Theme& theme = m_context.theme;
-    auto* page = new QWidget(this);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    m_environment = new QButtonGroup(page);
+    QWidgetList parts;
+    m_environment = new QButtonGroup(this);
     for (const Environment environment : service::environmentChoices()) {
-        auto* button = new QRadioButton(service::displayName(environment).translated(), page);
+        auto* button = new QRadioButton(service::displayName(environment).translated(), this);
         button->setObjectName(QStringLiteral("connect-%1").arg(toString(environment)));
         m_environment->addButton(button, static_cast<int>(environment));
-        column->addWidget(button);
+        parts.append(button);
     }
-    auto* hint =
-        new TextLabel(theme, TextStyle::Body,
-                      tr("In production, you must type a node's name to restart it or shut it down "
-                         "outside an upgrade. Until you choose, the cluster is treated as "
-                         "production. You can change this later in the Cluster menu."),
-                      page, Tone::Muted);
-    hint->setWordWrap(true);
-    column->addWidget(hint);
-    column->addStretch(1);
+    parts.append(makeHint(tr("In production, you must type a node's name to restart it or shut it "
+                             "down outside an upgrade. Until you choose, the cluster is treated as "
+                             "production. You can change this later in the Cluster menu.")));
     connect(m_environment, &QButtonGroup::idToggled, this, &ConnectDialog::refresh);
+    QWidget* page = makePage(parts);
+    page->setFocusProxy(parts.first());
     return page;
 }
 
@@ -309,6 +296,13 @@ void ConnectDialog::goOn()
         break;
     case State::Program: m_controller->allowProgram(); break;
     case State::Hosts: m_controller->useHosts(m_hosts->system(), m_hosts->hostList()); break;
+    case State::Service:
+        if (service::healthTrialOf(m_controller->tests()).allowsConnecting()) {
+            m_controller->useHosts(service::kAnyService, m_service->hostList());
+        } else {
+            m_controller->testHosts(service::kAnyService, m_service->hostList());
+        }
+        break;
     case State::Commands: m_controller->acceptDefinition(); break;
     case State::Failed: m_controller->retry(); break;
     case State::Trust: m_controller->acceptCertificates(); break;
@@ -337,119 +331,140 @@ void ConnectDialog::refresh()
     m_cancel->setText(state == State::Environment ? tr("Decide later")
                       : m_connected.isEmpty()     ? tr("Cancel")
                                                   : tr("Close"));
-    if (m_controller->problem()) {
-        m_notice->setError(*m_controller->problem());
-    } else {
-        m_notice->setNotice(Glyph::Info, Tone::Muted,
-                            translated(m_controller->warnings()).join(QLatin1Char('\n')));
-    }
-    switch (state) {
-    case State::Source: showSource(); break;
-    case State::Found: showFound(); break;
-    case State::Problems: showProblems(); break;
-    case State::Working:
-    case State::Connected:
-        m_title->setText(tr("Connecting to %1…").arg(m_controller->clusterName()));
-        m_pages->setCurrentIndex(1);
-        m_next->setEnabled(false);
-        break;
-    case State::Context:
-        m_title->setText(m_controller->contexts().size() > 1
-                             ? m_controller->access().texts.which.translated()
-                             : tr("Connect to this cluster?"));
-        if (m_pages->currentIndex() != kContextPage) {
-            m_access->setEntries(m_controller->access(), m_controller->contexts());
-            m_pages->setCurrentIndex(kContextPage);
-            m_access->setFocus();
-        }
-        m_next->setText(tr("Connect"));
-        m_next->setEnabled(m_access->isComplete());
-        break;
-    case State::Program: showProgram(); break;
-    case State::Hosts: showHosts(); break;
-    case State::Commands: showCommands(); break;
-    case State::Failed:
-        m_title->setText(tr("Cannot reconnect to %1").arg(m_controller->clusterName()));
-        m_pages->setCurrentIndex(kEmptyPage);
-        m_next->setText(tr("Retry"));
-        m_next->setEnabled(true);
-        break;
-    case State::Trust: showTrust(); break;
-    case State::Password:
-        m_title->setText(tr("Sign in to %1").arg(m_controller->clusterName()));
-        if (m_pages->currentIndex() != 3) {
-            m_user->setText(m_controller->user());
-            m_pages->setCurrentIndex(3);
-            (m_user->text().isEmpty() ? m_user : m_password)->setFocus();
-        }
-        m_next->setText(tr("Sign in"));
-        m_next->setEnabled(!m_user->text().isEmpty() && !m_password->text().isEmpty());
-        break;
-    case State::Environment:
-        m_title->setText(
-            tr("Connected to %1. Which environment is it?").arg(m_controller->clusterName()));
-        m_pages->setCurrentIndex(kEnvironmentPage);
-        m_next->setText(tr("Continue"));
-        m_next->setEnabled(m_environment->checkedId() >= 0);
-        break;
-    }
+    m_product->setVisible(state == State::Service);
+    showNotice();
+    showStep();
 }
 
-void ConnectDialog::showSource()
+void ConnectDialog::showNotice()
 {
+    if (m_controller->problem()) {
+        m_notice->setError(*m_controller->problem());
+        return;
+    }
+    const State state = m_controller->state();
+    const bool canReview =
+        (state == State::Source || state == State::Found || state == State::Service)
+        && !m_controller->survey().unaccepted().isEmpty();
+    m_notice->setNotice(Glyph::Info, Tone::Muted, translated(m_controller->warnings()).join(u'\n'),
+                        canReview ? tr("Review…") : QString());
+}
+
+bool ConnectDialog::turnTo(QWidget* page, const QString& title, const QString& next, bool canGoOn)
+{
+    const bool isNew = std::exchange(m_shown, page) != page;
+    m_title->setText(title);
+    m_next->setText(next);
+    m_next->setEnabled(canGoOn);
+    m_pages->setCurrentWidget(page);
+    if (isNew && page->focusProxy() != nullptr) {
+        page->setFocus();
+    }
+    return isNew;
+}
+
+void ConnectDialog::showStep()
+{
+    const ConnectController& steps = *m_controller;
+    const QString name = steps.clusterName();
     const bool hasSource = !m_start->source().text().trimmed().isEmpty();
-    m_title->setText(tr("Choose a cluster"));
-    m_pages->setCurrentWidget(m_start);
-    m_next->setText(hasSource || m_context.systems == nullptr ? tr("Connect") : tr("Discover"));
-    m_next->setEnabled(hasSource || !m_start->hostList().hosts.isEmpty());
+    switch (steps.state()) {
+    case State::Source:
+        turnTo(m_start, tr("Choose a cluster"),
+               hasSource || m_context.systems == nullptr ? tr("Connect") : tr("Discover"),
+               hasSource || !m_start->hostList().hosts.isEmpty());
+        break;
+    case State::Found: showFound(); break;
+    case State::Service: showService(); break;
+    case State::Hosts: showHosts(); break;
+    case State::Problems:
+        m_problems->setItems(hostLines(steps.definition(), steps.tests()));
+        turnTo(m_problems->parentWidget(), tr("Connected to %1, with problems").arg(name),
+               tr("Continue"));
+        break;
+    case State::Working:
+    case State::Connected:
+        turnTo(m_working, tr("Connecting to %1…").arg(name), m_next->text(), false);
+        break;
+    case State::Context:
+        if (m_shown != m_access) {
+            m_access->setEntries(steps.access(), steps.contexts());
+        }
+        turnTo(m_access,
+               steps.contexts().size() > 1 ? steps.access().texts.which.translated()
+                                           : tr("Connect to this cluster?"),
+               tr("Connect"), m_access->isComplete());
+        break;
+    case State::Program:
+        m_program->setText(steps.question().subject);
+        m_programHint->setText(steps.question().hint.translated());
+        turnTo(m_program->parentWidget(), steps.question().title.translated(),
+               steps.question().yes.translated());
+        break;
+    case State::Commands: showCommands(); break;
+    case State::Failed: turnTo(m_empty, tr("Cannot reconnect to %1").arg(name), tr("Retry")); break;
+    case State::Trust:
+        if (m_shown != m_trust) {
+            m_trust->review();
+        }
+        turnTo(m_trust, m_trust->question(), tr("Trust and continue"), m_trust->isCompared());
+        break;
+    case State::Password:
+        if (turnTo(m_user->parentWidget(), tr("Sign in to %1").arg(name), tr("Sign in"),
+                   !m_user->text().isEmpty() && !m_password->text().isEmpty())) {
+            m_user->setText(steps.user());
+            (m_user->text().isEmpty() ? m_user : m_password)->setFocus();
+        }
+        break;
+    case State::Environment:
+        turnTo(m_environment->buttons().first()->parentWidget(),
+               tr("Connected to %1. Which environment is it?").arg(name), tr("Continue"),
+               m_environment->checkedId() >= 0);
+        break;
+    }
 }
 
 void ConnectDialog::showFound()
 {
     const service::HostSurvey& survey = m_controller->survey();
-    m_title->setText(
-        !m_connected.isEmpty() ? tr("Connected to %1. Do you want to connect what else runs on %2?")
-                                     .arg(m_connected, survey.host.name)
-        : survey.found.size() == 1
-            ? tr("%1 runs %2").arg(survey.host.name, survey.found.front().definition->title)
-            : tr("%1 runs several systems. Which one do you want to connect?")
-                  .arg(survey.host.name));
-    if (m_pages->currentWidget() != m_found) {
+    QString title =
+        tr("%1 runs several systems. Which one do you want to connect?").arg(survey.host.name);
+    if (!m_connected.isEmpty()) {
+        title = tr("Connected to %1. Do you want to connect what else runs on %2?")
+                    .arg(m_connected, survey.host.name);
+    } else if (survey.found.size() == 1) {
+        title = tr("%1 runs %2").arg(survey.host.name, survey.found.front().definition->title);
+    }
+    if (m_shown != m_found) {
         m_found->showSurvey(survey);
-        m_pages->setCurrentWidget(m_found);
-        m_found->setFocus();
     }
     const qsizetype count = m_found->members().size();
-    m_next->setText(
-        count == 0 ? tr("Continue")
-                   : Text::tr("Contact %n more hosts", "Contact %n more host", count).translated());
-    m_next->setEnabled(true);
+    turnTo(m_found, title,
+           count == 0
+               ? tr("Continue")
+               : Text::tr("Contact %n more hosts", "Contact %n more host", count).translated());
 }
 
-void ConnectDialog::showProblems()
+void ConnectDialog::showService()
 {
-    m_title->setText(tr("Connected to %1, with problems").arg(m_controller->clusterName()));
-    m_problems->setItems(hostLines(m_controller->definition(), m_controller->tests()));
-    m_pages->setCurrentWidget(m_problems->parentWidget());
-    m_next->setText(tr("Continue"));
-    m_next->setEnabled(true);
+    const service::HostSurvey& survey = m_controller->survey();
+    const service::HealthTrial trial = service::healthTrialOf(m_controller->tests());
+    if (m_shown != m_service) {
+        m_service->offer(survey.services, m_start->hostList());
+        makeRoom(500);
+    }
+    m_service->showTrial(trial);
+    turnTo(m_service, service::noKnownSystem(survey.host.name).translated(),
+           trial.allowsConnecting() ? tr("Connect") : tr("Try command"), m_service->isComplete());
+    if (m_controller->problem()) {
+        m_service->leadTo(*m_controller->problem());
+    }
 }
 
-void ConnectDialog::showProgram()
-{
-    const platform::Question& question = m_controller->question();
-    m_title->setText(question.title.translated());
-    m_program->setText(question.subject);
-    m_programHint->setText(question.hint.translated());
-    m_pages->setCurrentIndex(kProgramPage);
-    m_next->setText(question.yes.translated());
-    m_next->setEnabled(true);
-}
-
-void ConnectDialog::makeRoom()
+void ConnectDialog::makeRoom(int pixels)
 {
     const QSize before = size();
-    const QSize roomy(m_context.theme.px(800), m_context.theme.px(640));
+    const QSize roomy(m_context.theme.px(800), m_context.theme.px(pixels));
     resize(before.expandedTo(roomy).boundedTo(screen()->availableSize()));
     if (isVisible()) { // keep it centred
         move(x() - (width() - before.width()) / 2,
@@ -460,43 +475,31 @@ void ConnectDialog::makeRoom()
 void ConnectDialog::showHosts()
 {
     const bool isEditing = m_controller->isEditing();
-    m_title->setText(isEditing ? tr("Edit the connection to %1").arg(m_controller->clusterName())
-                     : m_controller->survey().found.empty()
-                         ? tr("Choose the product and enter its hosts")
-                         : tr("Check the hosts and their settings"));
-    m_hosts->showTests(m_controller->tests());
-    if (m_pages->currentIndex() != kHostsPage) {
-        m_pages->setCurrentIndex(kHostsPage);
-        m_hosts->setFocus();
-        makeRoom();
+    QString title = tr("Check the hosts and their settings");
+    if (isEditing) {
+        title = tr("Edit the connection to %1").arg(m_controller->clusterName());
+    } else if (m_controller->survey().found.empty()) {
+        title = tr("Choose the product and enter its hosts");
     }
-    m_next->setText(isEditing ? tr("Save") : tr("Connect"));
-    m_next->setEnabled(m_hosts->isComplete());
+    m_hosts->showTests(m_controller->tests());
     m_test->setEnabled(m_hosts->isComplete());
+    if (turnTo(m_hosts, title, isEditing ? tr("Save") : tr("Connect"), m_hosts->isComplete())) {
+        makeRoom(640);
+    }
+    if (m_controller->problem()) {
+        m_hosts->leadTo(*m_controller->problem());
+    }
 }
 
 void ConnectDialog::showCommands()
 {
-    m_title->setText(
-        tr("Allow the commands of %1 to run on your hosts?").arg(m_controller->definition().title));
-    m_commands->review(m_controller->definition());
-    if (m_pages->currentIndex() != kCommandsPage) {
-        m_pages->setCurrentIndex(kCommandsPage);
-        makeRoom();
+    const systems::Definition& definition = m_controller->definition();
+    m_commands->review(*m_context.systems, definition);
+    if (turnTo(m_commands,
+               tr("Allow the commands of %1 to run on your hosts?").arg(definition.title),
+               tr("Accept and continue"), m_commands->isReviewed())) {
+        makeRoom(640);
     }
-    m_next->setText(tr("Accept and continue"));
-    m_next->setEnabled(m_commands->isReviewed());
-}
-
-void ConnectDialog::showTrust()
-{
-    m_title->setText(m_trust->question());
-    if (m_pages->currentIndex() != 2) {
-        m_trust->review();
-        m_pages->setCurrentIndex(2);
-    }
-    m_next->setText(tr("Trust and continue"));
-    m_next->setEnabled(m_trust->isCompared());
 }
 
 void ConnectDialog::dragEnterEvent(QDragEnterEvent* event)

@@ -17,6 +17,7 @@ class CommandsPage;
 class FoundPage;
 class HostsPage;
 class KeyValueList;
+class ServicePage;
 class SourcePage;
 class NoticeBar;
 class PageStack;
@@ -45,6 +46,8 @@ protected:
     void dropEvent(QDropEvent* event) override;
 
 private:
+    QWidget* makePage(const QWidgetList& parts);
+    TextLabel* makeHint(const QString& text);
     QWidget* makeProblemsPage();
     QWidget* makeWorkingPage();
     QWidget* makePasswordPage();
@@ -53,14 +56,15 @@ private:
     QLayout* makeButtons();
     void cancel();
     void refresh();
-    void showSource();
+    void showNotice();
+    void showStep();
+    /// Returns true if the page was not shown before.
+    bool turnTo(QWidget* page, const QString& title, const QString& next, bool canGoOn = true);
     void showFound();
-    void showProblems();
-    void showProgram();
-    void showTrust();
-    void makeRoom();
+    void showService();
     void showHosts();
     void showCommands();
+    void makeRoom(int pixels); ///< of height, at 100 %
     void chooseProduct();
     void useSource();
     void useFound();
@@ -73,7 +77,11 @@ private:
     PageStack* m_pages = nullptr;
     SourcePage* m_start = nullptr;
     FoundPage* m_found = nullptr;
-    QString m_connected; ///< the cluster that this dialog connected last
+    ServicePage* m_service = nullptr;
+    QWidget* m_working = nullptr;
+    QWidget* m_empty = nullptr;
+    QWidget* m_shown = nullptr; ///< the current page
+    QString m_connected;        ///< the cluster that this dialog connected last
     KeyValueList* m_problems = nullptr;
     FingerprintPage* m_trust = nullptr;
     QLineEdit* m_user = nullptr;
@@ -86,6 +94,7 @@ private:
     HostsPage* m_hosts = nullptr;
     CommandsPage* m_commands = nullptr;
     QPushButton* m_test = nullptr;
+    QPushButton* m_product = nullptr;
     QPushButton* m_back = nullptr;
     QPushButton* m_cancel = nullptr;
     QPushButton* m_next = nullptr;

@@ -11,25 +11,27 @@
 namespace quorate::ui {
 
 QWidget* makeFileRow(const UiContext& context, QLineEdit* field, const QString& buttonName,
-                     const QString& title)
+                     const QString& title, const QStringList& filters)
 {
     auto* part = new QWidget(field->parentWidget());
     auto* row = new QHBoxLayout(part);
     row->setContentsMargins(0, 0, 0, 0);
     auto* browse = new QPushButton(QObject::tr("Choose…"), part);
     browse->setObjectName(buttonName);
+    browse->setAccessibleDescription(title);
     browse->setAutoDefault(false);
     row->addWidget(field, 1);
     row->addWidget(browse);
 
-    QObject::connect(
-        browse, &QPushButton::clicked, part, [&context, title, target = QPointer(field)] {
-            context.dialogs.askOpenFile({.title = title}, [target](const QString& path) {
-                if (target && !path.isEmpty()) {
-                    target->setText(path);
-                }
-            });
-        });
+    QObject::connect(browse, &QPushButton::clicked, part,
+                     [&context, title, filters, target = QPointer(field)] {
+                         context.dialogs.askOpenFile({.title = title, .filters = filters},
+                                                     [target](const QString& path) {
+                                                         if (target && !path.isEmpty()) {
+                                                             target->setText(path);
+                                                         }
+                                                     });
+                     });
     return part;
 }
 

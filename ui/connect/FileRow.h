@@ -10,6 +10,7 @@ namespace quorate::ui {
 
 /// The field, with a button that chooses a file for it. The row gets the field's parent.
 [[nodiscard]] QWidget* makeFileRow(const UiContext& context, QLineEdit* field,
-                                   const QString& buttonName, const QString& title);
+                                   const QString& buttonName, const QString& title,
+                                   const QStringList& filters = {});
 
 } // namespace quorate::ui

@@ -31,9 +31,6 @@ void FoundPage::showSurvey(const service::HostSurvey& survey)
     for (const service::FoundSystem& found : survey.found) {
         addSystem(found);
     }
-    for (const Text& remark : survey.remarks()) {
-        addNote(m_content, remark.translated(), Tone::Muted);
-    }
     column->addStretch(1);
     layout()->addWidget(m_content);
     m_systems->button(0)->setChecked(true);

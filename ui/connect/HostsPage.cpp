@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/connect/HostsPage.h"
 
+#include "core/service/cluster/HostForm.h"
 #include "ui/common/Format.h"
 #include "ui/common/TypedPath.h"
 #include "ui/common/widget/CodeView.h"
@@ -14,46 +15,13 @@
 
 #include <QComboBox>
 #include <QFormLayout>
-#include <QJsonDocument>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QRegularExpression>
 
 namespace quorate::ui {
 namespace {
 
 constexpr int kAnswerLines = 12;
-constexpr qsizetype kAnswerTextMax = 16LL * 1024;
-
-QString indentedJson(const QJsonObject& object)
-{
-    return QString::fromUtf8(QJsonDocument(object).toJson());
-}
-
-QString rawAnswersOf(const std::vector<service::HostReport>& tests)
-{
-    QStringList parts;
-    for (const service::HostReport& test : tests) {
-        for (auto it = test.answers.begin(); it != test.answers.end(); ++it) {
-            const QJsonObject answer = it->toObject();
-            const QJsonValue status = answer[QLatin1String("status")];
-            parts.append(status.isDouble()
-                             ? HostsPage::tr("%1, response %2, status %3:")
-                                   .arg(test.host.value, it.key(), QString::number(status.toInt()))
-                             : HostsPage::tr("%1, response %2:").arg(test.host.value, it.key()));
-            const QString text = status.isUndefined()
-                                     ? indentedJson(answer)
-                                     : answer[QLatin1String("text")].toString()
-                                           + answer[QLatin1String("error")].toString();
-            parts.append(text.trimmed().left(kAnswerTextMax) + u'\n');
-        }
-        if (!test.output.isEmpty()) {
-            parts << HostsPage::tr("%1, jq output:").arg(test.host.value)
-                  << indentedJson(test.output);
-        }
-    }
-    return parts.join(u'\n');
-}
 
 /// In Qt 6.4, a hidden row keeps its former position and sets the height of the row that is now
 /// there to zero. A row that is inserted again has no position yet.
@@ -89,6 +57,7 @@ HostsPage::HostsPage(const UiContext& context, QWidget* parent)
     m_system->setObjectName(QStringLiteral("systemCombo"));
     m_system->setAccessibleName(tr("System"));
     m_system->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_system->setPlaceholderText(tr("Choose a product, or \"Any systemd service\""));
     m_system->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     form->addRow(tr("System"), m_system);
     m_invalid = new NoticeBar(theme, this);
@@ -194,17 +163,17 @@ void HostsPage::fill(const QString& system, const service::HostList& list)
     }
 }
 
-void HostsPage::listSystems(QString chosen)
+void HostsPage::listSystems(const QString& chosen)
 {
     m_entries = m_context.systems->list();
     const QSignalBlocker quiet(m_system);
     m_system->clear();
     for (const auto& [id, folder, read] : m_entries) {
-        chosen = chosen.isEmpty() && read ? id : chosen;
         m_system->addItem(
             visibleText(read ? (*read)->title : tr("%1 (invalid definition)").arg(id)), id);
     }
-    m_system->setCurrentIndex(std::max(0, m_system->findData(chosen)));
+    m_system->setMaxVisibleItems(m_system->count());
+    m_system->setCurrentIndex(m_system->findData(chosen));
 }
 
 void HostsPage::showHosts()
@@ -269,10 +238,24 @@ void HostsPage::showTests(const std::vector<service::HostReport>& tests)
     }
     m_tests->setItems(items);
     m_tests->setVisible(!items.empty());
-    const QString answers = rawAnswersOf(tests);
+    const QString answers = service::rawAnswersOf(tests);
     m_answers->showText(answers);
     m_showAnswers->setVisible(!answers.isEmpty());
     m_answers->setVisible(!answers.isEmpty() && m_showAnswers->isChecked());
+}
+
+void HostsPage::leadTo(const Error& error)
+{
+    if (error.code == u"bad-setting" && m_settings) {
+        findChild<Fold*>()->open();
+        m_settings->leadTo(service::faultySetting(*definition(), hostList()));
+    } else if (error.code == u"bad-address" || error.code == u"no-nodes") {
+        m_hosts->setFocus();
+    } else if (error.code == u"ssh-config") {
+        m_config->setFocus();
+    } else if (error.code == u"bad-ca" && m_caFile) {
+        m_caFile->setFocus();
+    }
 }
 
 systems::DefinitionPtr HostsPage::definition() const
@@ -291,10 +274,9 @@ QString HostsPage::system() const { return m_system->currentData().toString(); }
 
 service::HostList HostsPage::hostList() const
 {
-    static const QRegularExpression separator(QStringLiteral("(?:[\\s,;]|#.*)+"));
     service::HostList list = m_settings ? m_settings->given() : service::HostList();
     list.name = m_name->text().trimmed();
-    list.hosts = m_hosts->toPlainText().split(separator, Qt::SkipEmptyParts);
+    list.hosts = service::hostsIn(m_hosts->toPlainText());
     list.sshConfig = hasSsh() ? typedPath(*m_config) : QString();
     list.caFile = m_caFile ? typedPath(*m_caFile) : QString();
     list.apiUser = m_apiUser ? m_apiUser->text().trimmed() : QString();

@@ -29,6 +29,7 @@ public:
     /// Replaces what was entered. With HostList::before, the system and the name are fixed.
     void fill(const QString& system, const service::HostList& list);
     void showTests(const std::vector<service::HostReport>& tests);
+    void leadTo(const Error& error);      ///< focuses the field that it is about, if there is one
     [[nodiscard]] QString system() const; ///< its id
     [[nodiscard]] service::HostList hostList() const;
     [[nodiscard]] bool isComplete() const;
@@ -40,7 +41,7 @@ private:
     QLineEdit* makeField(const QString& label, const QString& name);
     void addSetting(const QString& title, QWidget* field);
     void addFields(const systems::Definition& chosen);
-    void listSystems(QString chosen);
+    void listSystems(const QString& chosen);
     void showSystem(const service::HostList& given);
     void showHosts();
     [[nodiscard]] systems::DefinitionPtr definition() const; ///< null if it is invalid

@@ -2,6 +2,7 @@
 #include "ui/connect/SettingsForm.h"
 
 #include "core/base/VisibleText.h"
+#include "core/system/SettingFields.h"
 #include "ui/common/Format.h"
 #include "ui/common/widget/Labels.h"
 
@@ -24,7 +25,7 @@ SettingsForm::SettingsForm(const Theme& theme, systems::DefinitionPtr definition
     m_grid->setContentsMargins(0, theme.px(8), 0, 0);
     m_grid->setVerticalSpacing(theme.px(2));
     m_grid->setHorizontalSpacing(theme.px(12));
-    m_grid->setColumnMinimumWidth(0, theme.px(110));
+    m_grid->setColumnMinimumWidth(0, theme.px(150));
     m_grid->setColumnStretch(1, 1);
     m_grid->setColumnMinimumWidth(2, theme.px(110));
     m_scope->setObjectName(QStringLiteral("settingsScope"));
@@ -38,7 +39,7 @@ SettingsForm::SettingsForm(const Theme& theme, systems::DefinitionPtr definition
     hint->setWordWrap(true);
     m_grid->addWidget(hint, 1, 1, 1, 2);
     m_given.secrets.clear();
-    for (const systems::Setting& setting : m_definition->settings) {
+    for (const systems::Setting& setting : systems::settingsInFormOrder(*m_definition)) {
         setting.isSecret ? addSecret(setting) : addSetting(setting);
     }
     const auto isUnknown = [this](const auto& entry) { return !m_rows.contains(entry.first); };
@@ -50,30 +51,32 @@ SettingsForm::SettingsForm(const Theme& theme, systems::DefinitionPtr definition
     setHosts({});
 }
 
-/// The label is the id, because messages refer to a setting by that.
+/// The caption has the id, because messages refer to a setting by that.
 QLineEdit* SettingsForm::addField(const systems::Setting& setting)
 {
-    const QString title = setting.title.translated();
-    const bool hasTitle = !title.isEmpty() && title != setting.id;
-    if (hasTitle) {
-        auto* caption = new TextLabel(m_theme, TextStyle::Caption, title, this, Tone::Muted);
-        caption->setWordWrap(true);
-        caption->setContentsMargins(0, m_theme.px(4), 0, 0);
-        m_grid->addWidget(caption, m_grid->rowCount(), 1, 1, 2);
-    }
+    const QString name = systems::labelOf(*m_definition, setting).translated();
+    QStringList texts{name, setting.title.translated(), setting.id};
+    texts.removeDuplicates();
+    auto* caption =
+        new TextLabel(m_theme, TextStyle::Caption, dotted(texts.mid(1)), this, Tone::Muted);
+    caption->setWordWrap(true);
+    caption->setContentsMargins(0, m_theme.px(4), 0, 0);
+    m_grid->addWidget(caption, m_grid->rowCount(), 1, 1, 2);
     auto* field = new QLineEdit(this);
     field->setObjectName(QStringLiteral("setting-%1").arg(setting.id));
-    field->setAccessibleName(visibleText(hasTitle ? dotted({setting.id, title}) : setting.id));
+    field->setAccessibleName(visibleText(dotted(texts)));
+    auto* label = new TextLabel(m_theme, TextStyle::Body, name, this);
+    label->setWordWrap(true);
     const int row = m_grid->rowCount();
-    m_grid->addWidget(new TextLabel(m_theme, TextStyle::Body, setting.id, this), row, 0);
+    m_grid->addWidget(label, row, 0);
     m_grid->addWidget(field, row, 1);
     return field;
 }
 
 void SettingsForm::addSetting(const systems::Setting& setting)
 {
-    const Row row{addField(setting),
-                  new TextLabel(m_theme, TextStyle::Body, {}, this, Tone::Muted)};
+    const Row row{addField(setting), new TextLabel(m_theme, TextStyle::Body, {}, this, Tone::Muted),
+                  setting.isRequired};
     row.source->setObjectName(QStringLiteral("source-%1").arg(setting.id));
     m_grid->addWidget(row.source, m_grid->rowCount() - 1, 2);
     m_rows[setting.id] = row;
@@ -145,6 +148,13 @@ void SettingsForm::showFindings(const std::vector<service::HostReport>& reports)
     }
 }
 
+void SettingsForm::leadTo(const QString& id)
+{
+    if (m_rows.contains(id)) {
+        m_rows.at(id).field->setFocus();
+    }
+}
+
 Variables& SettingsForm::edited()
 {
     return m_scope->currentIndex() > 0 ? m_given.hostSettings[m_scope->currentData().toString()]
@@ -157,7 +167,11 @@ systems::HostSetting SettingsForm::settingOn(const ClusterFileNode& host, const 
     own.merge(Variables(m_given.hostSettings[host.id.value]));
     const auto settings =
         systems::hostSettings(*m_definition, m_findings[host.id], m_given.settings, own);
-    return *std::ranges::find(settings, id, &systems::HostSetting::id);
+    systems::HostSetting setting = *std::ranges::find(settings, id, &systems::HostSetting::id);
+    if (setting.value.isEmpty()) {
+        setting.value = systems::majorityDefaults(*m_definition, int(m_hosts.size()))[id];
+    }
+    return setting;
 }
 
 void SettingsForm::showScope()
@@ -193,9 +207,14 @@ void SettingsForm::showSource(const QString& id)
     const bool differs = values.size() > 1 || (hosts.size() > 1 && highest == Source::Host);
     const Row& row = m_rows.at(id);
     row.field->setPlaceholderText(visibleText(values.size() > 1 ? dotted(lines) : values.first()));
-    row.source->setText(differs     ? tr("differs by host")
-                        : isPending ? tr("not discovered")
-                                    : service::sourceName(highest).translated());
+    row.source->setText(service::sourceName(highest).translated());
+    if (differs) {
+        row.source->setText(tr("differs by host"));
+    } else if (row.isRequired && values.first().isEmpty()) {
+        row.source->setText(tr("required"));
+    } else if (isPending && !row.isRequired) {
+        row.source->setText(tr("not discovered"));
+    }
     row.source->setTone(highest > Source::Discovered ? Tone::Plain : Tone::Muted);
     row.field->setAccessibleDescription(dotted({row.source->text(), row.field->placeholderText()}));
     row.field->setToolTip(QLatin1String("<p>") + row.field->placeholderText().toHtmlEscaped());

@@ -26,6 +26,7 @@ public:
                  QWidget* parent);
     void setHosts(std::vector<ClusterFileNode> hosts);
     void showFindings(const std::vector<service::HostReport>& reports);
+    void leadTo(const QString& id); ///< focuses that setting
     /// The list that it started with, with the current settings and secrets.
     [[nodiscard]] const service::HostList& given() const { return m_given; }
 
@@ -36,6 +37,7 @@ private:
     struct Row {
         QLineEdit* field = nullptr;
         TextLabel* source = nullptr;
+        bool isRequired = false;
     };
 
     QLineEdit* addField(const systems::Setting& setting);

@@ -3,7 +3,6 @@
 
 #include "core/platform/Registration.h"
 #include "ui/common/TypedPath.h"
-#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/connect/FileRow.h"
 
@@ -88,8 +87,7 @@ void SourcePage::addHost()
                  makeFileRow(m_context, m_config, QStringLiteral("discoverConfigButton"),
                              tr("Choose an SSH configuration")));
     addText(tr("Quorate signs in over SSH and finds etcd, Patroni, keepalived, Galera, kubeadm or "
-               "your own "
-               "system, with its settings and members."));
+               "your own system. Otherwise it offers the host's running services."));
     m_column->addSpacing(m_context.theme.px(12));
 }
 
@@ -110,29 +108,15 @@ void SourcePage::addSource()
     addText(title, TextStyle::Strong);
     m_source =
         makeField(title, QStringLiteral("sourceEdit"), tr("cluster.json, or localhost:9443"));
-    auto* browse = new QPushButton(tr("Choose file…"), this);
-    browse->setObjectName(QStringLiteral("browseButton"));
-    auto* row = new QHBoxLayout;
-    row->addWidget(m_source, 1);
-    row->addWidget(browse);
-    m_column->addLayout(row);
+    m_column->addWidget(makeFileRow(
+        m_context, m_source, QStringLiteral("browseButton"),
+        tr("Choose a cluster file or a kubeconfig"),
+        {tr("Clusters (*.json *.yaml *.yml *.conf config kubeconfig*)"), tr("All files (*)")}));
     addText(
         tr("A cluster file lists the nodes and their CA, and never contains a password. %1 If you "
            "enter an address, Quorate shows that node's certificate and then discovers the other "
            "nodes. You can also drop a file here.")
             .arg(accessTexts()));
-    connect(browse, &QPushButton::clicked, this, [this] {
-        m_context.dialogs.askOpenFile(
-            {.title = tr("Choose a cluster file or a kubeconfig"),
-             .fileName = {},
-             .filters = {tr("Clusters (*.json *.yaml *.yml *.conf config kubeconfig*)"),
-                         tr("All files (*)")}},
-            [this](const QString& path) {
-                if (!path.isEmpty()) {
-                    m_source->setText(path);
-                }
-            });
-    });
 }
 
 service::HostList SourcePage::hostList() const

@@ -20,6 +20,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <map>
 
 /// Resources in a static library are only linked if referenced.
 static void initGuideResources() { Q_INIT_RESOURCE(guide); }
@@ -38,12 +39,22 @@ bool isListedPage(const QString& path)
     return path.startsWith(u"/docs/") && path.endsWith(u".md") && !path.contains(u"/adr/");
 }
 
-/// Whether `text` contains all the words, in any order.
-bool holds(const QString& text, const QString& words)
+/// 0 unless the page has all the words. Each counts most in the title, and then in a heading.
+int relevanceOf(const QString& title, const QString& text, const QString& words)
 {
-    const QStringList each = words.split(QLatin1Char(' '), Qt::SkipEmptyParts);
-    return std::ranges::all_of(
-        each, [&text](const QString& word) { return text.contains(word, Qt::CaseInsensitive); });
+    constexpr int kInTitle = 100;
+    constexpr int kInHeading = 10;
+    int relevance = 1;
+    for (const QString& word : words.split(u' ', Qt::SkipEmptyParts)) {
+        if (!text.contains(word, Qt::CaseInsensitive)) {
+            return 0;
+        }
+        const QRegularExpression heading(QStringLiteral("(?im)^##+ .*")
+                                         + QRegularExpression::escape(word));
+        relevance += title.contains(word, Qt::CaseInsensitive) ? kInTitle : 0;
+        relevance += text.contains(heading) ? kInHeading : 0;
+    }
+    return relevance;
 }
 
 /// Qt sets Markdown without spacing, with double table rules, and with code like running text.
@@ -227,13 +238,17 @@ bool GuideWindow::followLink(const QUrl& link)
 void GuideWindow::showList()
 {
     m_list->clear();
-    for (size_t index = 0; index < m_pages.size(); ++index) {
-        const Page& page = m_pages[index];
-        if (isListedPage(page.path)
-            && holds(page.title + QLatin1Char('\n') + page.text, m_search->text())) {
-            auto* item = new QListWidgetItem(page.title, m_list);
-            item->setData(Qt::UserRole, static_cast<int>(index));
+    std::multimap<int, int, std::greater<>> found; // equal pages keep their order
+    for (int index = 0; index < std::ssize(m_pages); ++index) {
+        const Page& page = m_pages[static_cast<size_t>(index)];
+        const int relevance = relevanceOf(page.title, page.text, m_search->text());
+        if (isListedPage(page.path) && relevance > 0) {
+            found.emplace(relevance, index);
         }
+    }
+    for (const auto& [relevance, index] : found) {
+        (new QListWidgetItem(m_pages[static_cast<size_t>(index)].title, m_list))
+            ->setData(Qt::UserRole, index);
     }
     if (m_list->count() > 0) {
         m_list->setCurrentRow(0);
@@ -294,7 +309,7 @@ void GuideWindow::fitPictures()
         at.setCharFormat(format);
     }
 }
-/// Highlights all matches and scrolls to the first.
+/// Highlights all matches and scrolls to the first in a heading, or else to the first.
 void GuideWindow::mark()
 {
     QList<QTextEdit::ExtraSelection> places;
@@ -311,7 +326,10 @@ void GuideWindow::mark()
     }
     m_text->setExtraSelections(places);
     if (!places.isEmpty()) {
-        QTextCursor first = places.front().cursor;
+        const auto heading = std::ranges::find_if(places, [](const auto& place) {
+            return place.cursor.blockFormat().headingLevel() > 0;
+        });
+        QTextCursor first = (heading != places.end() ? *heading : places.front()).cursor;
         first.clearSelection();
         scrollToTop(*m_text, first);
     }

@@ -197,6 +197,22 @@ void checkSystem(Session& session)
         });
 }
 
+void showSystem(Session& session)
+{
+    const auto definition = definitionAt(session, session.arguments().positional(0));
+    if (!definition) {
+        session.endWith(definition.error());
+        return;
+    }
+    const QString text = systems::wholeText(**definition);
+    if (session.arguments().json()) {
+        printJson({{QStringLiteral("id"), (*definition)->id}, {QStringLiteral("text"), text}});
+    } else {
+        printLines(text);
+    }
+    session.end(kDone);
+}
+
 void trySystem(Session& session)
 {
     const Arguments& arguments = session.arguments();
@@ -250,6 +266,11 @@ Commands systemCommands()
          Text::tr("Create your own system definition"),
          {{"--copy", "ID", Text::tr("start from a copy of this system instead of the template")}},
          inSession(newSystem)},
+        {"system show",
+         "DIR",
+         Text::tr("Print everything that a system definition runs, with Quorate's own library"),
+         {},
+         inSession(showSystem)},
         {"system check",
          "DIR",
          Text::tr("Validate a system definition and its procedures"),

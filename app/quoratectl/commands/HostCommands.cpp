@@ -12,22 +12,63 @@
 namespace quorate::ctl {
 namespace {
 
-QString connectCommandFor(const Arguments& arguments, const service::HostSurvey& survey,
-                          const service::FoundSystem& system)
+/// A command line to copy: `words`, the options that it shares with this one, and `hosts`.
+QString commandToCopy(const Arguments& arguments, QStringList words, const QStringList& hosts)
 {
     static const QRegularExpression special(QStringLiteral(R"([^\w@:./=-])"));
-    QStringList words{QStringLiteral("quoratectl"), QStringLiteral("connect"),
-                      QStringLiteral("--system"), system.definition->id};
+    words.prepend(QStringLiteral("quoratectl"));
     for (const char* option : {"--home", "--ssh-config"}) {
         if (arguments.has(option)) {
             words << QLatin1String(option) << arguments.value(option);
         }
     }
-    words << service::hostText(survey.host) << system.members;
+    words << hosts;
     for (QString& word : words) {
         word = word.contains(special) ? QString::fromUtf8(shellQuote(word)) : word;
     }
-    return words.join(u' ');
+    return QLatin1String("  ") + words.join(u' ');
+}
+
+QStringList connectWords(const QString& system)
+{
+    return {QStringLiteral("connect"), QStringLiteral("--system"), system};
+}
+
+void printRunningServices(const Arguments& arguments, const service::HostSurvey& survey)
+{
+    printHead(service::noKnownSystem(survey.host.name));
+    print(service::serviceOffer());
+    std::vector<TextList> rows;
+    rows.reserve(survey.services.size());
+    for (const service::RunningService& each : survey.services) {
+        rows.push_back({each.unit, each.packageText(), each.portsText()});
+    }
+    printTable({Text::tr("SERVICE"), Text::tr("PACKAGE"), Text::tr("LISTENS ON")}, rows);
+    print(Text::tr("To connect one, give a command that succeeds only while a host is healthy, "
+                   "and add the other hosts. A majority of them must then stay up."));
+    const QString option = QLatin1String(kSettingOption.name);
+    const QString unit = service::kUnitSetting + u'=' + survey.services.front().unit;
+    const QString health = service::kHealthSetting + QStringLiteral("=COMMAND");
+    printData(commandToCopy(
+        arguments, connectWords(service::kAnyService) + QStringList{option, unit, option, health},
+        {service::hostText(survey.host)}));
+}
+
+QJsonArray runningServicesJson(const service::RunningServices& services)
+{
+    QJsonArray list;
+    for (const service::RunningService& each : services) {
+        QJsonArray ports;
+        for (const int port : each.ports.value_or(QList<int>())) {
+            ports.append(port);
+        }
+        list.append(
+            QJsonObject{{QStringLiteral("unit"), each.unit},
+                        {QStringLiteral("package"), each.package},
+                        {QStringLiteral("version"), each.version},
+                        {QStringLiteral("ports"), each.ports ? QJsonValue(ports) : QJsonValue()}});
+    }
+    return list;
 }
 
 void printSurvey(const Arguments& arguments, const service::HostSurvey& survey)
@@ -42,11 +83,19 @@ void printSurvey(const Arguments& arguments, const service::HostSurvey& survey)
         }
         std::ranges::for_each(system.notes, print);
         print(Text::tr("To connect, check the hosts and run:"));
-        printData(QLatin1String("  ") + connectCommandFor(arguments, survey, system));
+        printData(commandToCopy(arguments, connectWords(system.definition->id),
+                                QStringList{service::hostText(survey.host)} + system.members));
         print({});
     }
+    if (!survey.services.empty()) {
+        printRunningServices(arguments, survey);
+    }
     std::ranges::for_each(survey.remarks(), print);
-    if (survey.found.empty()) {
+    for (const QString& id : survey.unaccepted()) {
+        printData(commandToCopy(arguments, {QStringLiteral("system"), QStringLiteral("test"), id},
+                                {service::hostText(survey.host)}));
+    }
+    if (survey.found.empty() && survey.services.empty()) {
         print(Text::tr(
             "Try another member, or specify the system: quoratectl connect --system ID HOST…"));
     }
@@ -74,7 +123,10 @@ QJsonObject surveyJson(const service::HostSurvey& survey)
     return {{QStringLiteral("host"), service::hostText(survey.host)},
             {QStringLiteral("systems"), found},
             {QStringLiteral("absent"), QJsonArray::fromStringList(survey.absent)},
-            {QStringLiteral("unchecked"), unchecked}};
+            {QStringLiteral("unchecked"), unchecked},
+            {QStringLiteral("services"), survey.servicesError
+                                             ? QJsonValue()
+                                             : QJsonValue(runningServicesJson(survey.services))}};
 }
 
 void discoverHost(Session& session)
@@ -84,7 +136,7 @@ void discoverHost(Session& session)
                                  .sshConfig = arguments.value("--ssh-config"),
                                  .sshUser = arguments.value("--user")};
     session.whenReady<service::HostSurvey>(
-        service::surveyHost(session.services().systems(), list, &session),
+        service::discoverHost(session.services().systems(), list, &session),
         [&session](const service::HostSurvey& survey) {
             session.arguments().json() ? printJson(surveyJson(survey))
                                        : printSurvey(session.arguments(), survey);

@@ -4,6 +4,7 @@
 #include "app/quoratectl/Output.h"
 #include "app/quoratectl/SecretInput.h"
 #include "core/base/PlainFile.h"
+#include "core/base/ShellQuote.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/service/cluster/KnownClusters.h"
 #include "core/service/cluster/Systems.h"
@@ -45,9 +46,12 @@ Result<void> reviewSystem(Session& session, const systems::Definition& definitio
     if (all.isAccepted(definition)) {
         return {};
     }
-    printError(
-        Text::tr("The definition in %1 runs these commands on your hosts:").arg(definition.folder));
-    printErrorLines(systems::commandsText(definition));
+    const systems::Review review = all.review(definition);
+    printError(review.summary);
+    printErrorLines(review.text);
+    printError(Text::tr("To read the whole text, with Quorate's own library, run: quoratectl "
+                        "system show %1")
+                   .arg(QString::fromUtf8(shellQuote(definition.folder))));
     if (session.arguments().has("--accept-system")) {
         return all.accept(definition);
     }

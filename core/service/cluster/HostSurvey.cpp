@@ -124,17 +124,66 @@ Result<HostSurvey> withSightings(HostSurvey survey,
     return survey;
 }
 
+Async<HostSurvey> withServices(HostSurvey survey, const Systems& systems, const HostList& list,
+                               QObject* owner)
+{
+    const auto anyService = systems.findAccepted(kAnyService);
+    if (!survey.found.empty() || !anyService) {
+        return ready<HostSurvey>(std::move(survey));
+    }
+    const systems::DefinitionPtr lister = serviceLister(**anyService);
+    auto opened = clusterOfHosts(*lister, list).and_then([&](const ClusterFile& file) {
+        survey.host = file.nodes.front();
+        return systems.open(lister, file);
+    });
+    if (!opened) {
+        return ready<HostSurvey>(fail(opened.error()));
+    }
+    survey.platforms.push_back(*std::move(opened));
+    const auto ask = [host = survey.host.id](platform::Discovery& discovery) {
+        return discovery.discover(host);
+    };
+    const Resolver<HostSurvey> out;
+    deliver(platform::askOffered<platform::Discovery>(*survey.platforms.back(), ask), owner,
+            [out, survey](const Result<platform::Discovered>& seen) {
+                const auto services = seen.and_then(
+                    [](const platform::Discovered& of) { return runningServicesIn(of.answers); });
+                HostSurvey listed = survey;
+                listed.services = services.value_or(RunningServices());
+                if (!services) {
+                    listed.servicesError = services.error();
+                }
+                out.resolve(std::move(listed));
+            });
+    return out.future();
+}
+
 } // namespace
+
+QStringList HostSurvey::unaccepted() const
+{
+    QStringList ids;
+    for (const auto& [id, error] : unchecked) {
+        if (error.code == kSystemNotAccepted) {
+            ids.append(id);
+        }
+    }
+    return ids;
+}
 
 TextList HostSurvey::remarks() const
 {
     TextList texts;
-    if (found.empty()) {
+    if (found.empty() && services.empty()) {
         texts.append(Text::tr("None of these systems is running on %1: %2.")
                          .arg(host.name, absent.join(QStringLiteral(", "))));
     } else if (found.size() > 1) {
         texts.append(Text::tr("Connect each of these systems as a cluster. A reboot or OS patch "
                               "then follows the rules of all of them."));
+    }
+    if (servicesError) {
+        texts.append(Text::sentences({Text::tr("Quorate could not list the host's services"),
+                                      servicesError->message, servicesError->cure}));
     }
     for (const auto& [id, error] : unchecked) {
         texts.append(Text::sentences(
@@ -187,6 +236,21 @@ Async<HostSurvey> surveyHost(const Systems& systems, const HostList& list, QObje
                 out.resolve(sightings.and_then([&](const Sightings& of) {
                     return withSightings(survey, sought, of, SshAliases(config));
                 }));
+            });
+    return out.future();
+}
+
+Async<HostSurvey> discoverHost(const Systems& systems, const HostList& list, QObject* owner)
+{
+    const Resolver<HostSurvey> out;
+    const auto finish = [out](const Result<HostSurvey>& survey) { out.resolve(survey); };
+    deliver(surveyHost(systems, list, owner), owner,
+            [finish, systems, list, owner](const Result<HostSurvey>& survey) {
+                if (survey) {
+                    deliver(withServices(*survey, systems, list, owner), owner, finish);
+                } else {
+                    finish(survey);
+                }
             });
     return out.future();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/service/cluster/AnyService.h"
 #include "core/service/cluster/Systems.h"
 
 namespace quorate::service {
@@ -20,9 +21,13 @@ struct HostSurvey {
     std::map<QString, Error> unchecked{}; ///< by the system's id
     /// They keep the login open for connecting.
     std::vector<std::shared_ptr<platform::Platform>> platforms{};
+    RunningServices services{};           ///< only from discoverHost, if no system was found
+    std::optional<Error> servicesError{}; ///< why they could not be listed
 
-    /// Says that nothing was found, if so, and why systems are unchecked.
+    /// Says that there is nothing to offer, if so, and why systems are unchecked.
     [[nodiscard]] TextList remarks() const;
+    /// The IDs of the systems that are unchecked until their definitions are accepted.
+    [[nodiscard]] QStringList unaccepted() const;
 };
 
 /// Looks for every accepted system that has discovery (and `isSought`) on the first host of `list`,
@@ -30,5 +35,8 @@ struct HostSurvey {
 [[nodiscard]] Async<HostSurvey>
 surveyHost(const Systems& systems, const HostList& list, QObject* owner,
            const std::function<bool(const systems::Definition&)>& isSought = {});
+/// The same for all systems. If none is found, it lists the host's running services.
+[[nodiscard]] Async<HostSurvey> discoverHost(const Systems& systems, const HostList& list,
+                                             QObject* owner);
 
 } // namespace quorate::service

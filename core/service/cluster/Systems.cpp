@@ -13,6 +13,12 @@ QString acceptanceKey(const systems::Definition& definition)
     return QLatin1String("system/") + definition.id + QLatin1String("/accepted");
 }
 
+/// Its value is the acceptance on one line, and then the systems::ownText that it was given for.
+QString acceptedTextKey(const systems::Definition& definition)
+{
+    return acceptanceKey(definition) + QLatin1String("-text");
+}
+
 QString hashOfDefinition(const systems::Definition& definition)
 {
     return QString::fromLatin1(definition.sha256.toHex());
@@ -103,6 +109,17 @@ Result<void> Systems::checkAccepted(const systems::Definition& definition) const
                 Text::tr("Review its commands and accept them"));
 }
 
+systems::Review Systems::review(const systems::Definition& definition) const
+{
+    const auto stored = [this](const QString& key) {
+        return m_context.store.setting(key, {}).value_or(QString());
+    };
+    // Release 0.5 accepts without storing the text, which is then missing or of an older version.
+    const QString text = stored(acceptedTextKey(definition));
+    const bool isCurrent = text.section(u'\n', 0, 0) == stored(acceptanceKey(definition));
+    return systems::reviewOf(definition, isCurrent ? text.section(u'\n', 1) : QString());
+}
+
 Result<void> Systems::accept(const systems::Definition& definition)
 {
     if (isAccepted(definition)) {
@@ -113,6 +130,10 @@ Result<void> Systems::accept(const systems::Definition& definition)
         .addActivity(
             m_context.actor(), ClusterId{}, QStringLiteral("trust"),
             Text::tr("Accepted the system definition %1: SHA-256 %2").arg(definition.id, sha256))
+        .and_then([&] {
+            const QString text = acceptanceOf(definition) + u'\n' + systems::ownText(definition);
+            return m_context.store.setSetting(acceptedTextKey(definition), text);
+        })
         .and_then([&] {
             return m_context.store.setSetting(acceptanceKey(definition), acceptanceOf(definition));
         });

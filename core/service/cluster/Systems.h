@@ -6,7 +6,7 @@
 #include "core/platform/feature/Trials.h"
 #include "core/service/cluster/ClusterRegistry.h"
 #include "core/service/cluster/HostList.h"
-#include "core/system/Definition.h"
+#include "core/system/OwnText.h"
 
 namespace quorate::service {
 
@@ -45,7 +45,9 @@ public:
 
     /// True for a shipped definition, and for one that executes exactly what was accepted.
     [[nodiscard]] bool isAccepted(const systems::Definition& definition) const;
-    /// Call only after showing systems::commandsText. Recorded in the activity.
+    /// The author's lines, or how they differ from those that were accepted last.
+    [[nodiscard]] systems::Review review(const systems::Definition& definition) const;
+    /// Call only after showing the review. Recorded in the activity.
     [[nodiscard]] Result<void> accept(const systems::Definition& definition);
 
     /// Returns a platform for trying the hosts of `file` with Trials; the cluster is not stored.

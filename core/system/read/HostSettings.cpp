@@ -43,6 +43,7 @@ Setting readSetting(const Reading& file, yaml::MapReader& in, bool hasHttps)
     }
     setting.title =
         file.isFormat2() && !in.has(word("title")) ? Text(setting.id) : in.prose(word("title"));
+    in.proseOrEmpty(word("label")); // SettingFields.h reads it
     readSecretUse(in, setting);
     return setting;
 }
@@ -95,10 +96,10 @@ void readSettings(const Reading& file, yaml::MapReader& in)
         taken += fields({"user", "password", "token", "certificate", "key"});
     }
     for (const yaml::Node& item : in.sequenceOrEmpty(word("settings")).items) {
-        yaml::MapReader one(file.report, item,
-                            QStringLiteral("settings[%1]").arg(file.out.settings.size()),
-                            file.known({"id", "title", "default", "secret"},
-                                       {"env", "optional", "send-to", "names-host", "required"}));
+        yaml::MapReader one(
+            file.report, item, QStringLiteral("settings[%1]").arg(file.out.settings.size()),
+            file.known({"id", "title", "default", "secret"},
+                       {"env", "optional", "send-to", "names-host", "required", "label"}));
         const QString id = one.idText(word("id"));
         if (taken.contains(id) || id.startsWith(QLatin1String("q-"))) {
             one.reject(word("id"), Text::tr("\"%1\" is reserved or already in use").arg(id));

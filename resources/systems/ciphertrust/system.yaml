@@ -11,7 +11,7 @@ ssh:
 
 settings:
   - {id: port, title: HTTPS port, default: "443"}
-  - {id: backup-password, title: "A password of your choice for the backup key (restoring a backup needs this password)", secret: true}
+  - {id: backup-password, label: Backup password, title: "A password of your choice for the backup key (restoring a backup needs this password)", secret: true}
 
 https:
   port: $port

@@ -10,14 +10,14 @@ components:
   etcd: {title: etcd, procedure: etcd-upgrade-apt}
 
 settings:
-  - {id: endpoint, title: Client URL of the local member on each node, default: "http://127.0.0.1:2379"}
-  - {id: http-endpoint, title: URL for HTTP requests (if etcd serves them on a separate port), default: ""}
-  - {id: ca-file, title: Path of the CA certificate on the nodes (for TLS), default: ""}
-  - {id: cert-file, title: Path of the client certificate on the nodes (for TLS), default: ""}
-  - {id: key-file, title: Path of the client certificate's key on the nodes (for TLS), default: ""}
+  - {id: endpoint, label: Client URL, title: Client URL of the local member on each node, default: "http://127.0.0.1:2379"}
+  - {id: http-endpoint, label: HTTP URL, title: URL for HTTP requests (if etcd serves them on a separate port), default: ""}
+  - {id: ca-file, label: CA certificate, title: Path of the CA certificate on the nodes (for TLS), default: ""}
+  - {id: cert-file, label: Client certificate, title: Path of the client certificate on the nodes (for TLS), default: ""}
+  - {id: key-file, label: Client key, title: Path of the client certificate's key on the nodes (for TLS), default: ""}
   - {id: etcdctl, title: Path of etcdctl on the nodes, default: ""}
-  - {id: etcd-user, title: etcd user with the root role (for user authentication), default: root}
-  - {id: etcd-password, title: Password of the etcd user, secret: true, optional: true}
+  - {id: etcd-user, label: etcd user, title: etcd user with the root role (for user authentication), default: root}
+  - {id: etcd-password, label: etcd password, title: Password of the etcd user, secret: true, optional: true}
 
 kinds:
   learner: {title: Learner, voter: false, transient: true}

@@ -10,7 +10,7 @@ components:
   mariadb: {title: MariaDB}
 
 settings:
-  - {id: password, title: Password of MariaDB's root user, secret: true, env: MYSQL_PWD, optional: true}
+  - {id: password, label: Root password, title: Password of MariaDB's root user, secret: true, env: MYSQL_PWD, optional: true}
   # Each of MariaDB's own rpm files has a source of its own.
   - {id: companion-packages, default: MariaDB-*}
 

@@ -11,14 +11,14 @@ components:
   keepalived: {package: 'package_of "$(vrrp_program)"', procedure: keepalived-update-keepalived}
 
 settings:
-  - {id: port, title: Port on which the proxy responds (one for all virtual addresses or one for each), default: "80"}
-  - {id: virtual-address, title: Virtual addresses (separated by spaces), default: ""}
-  - {id: http-host, title: Host name in the requests that test the proxy (optional), default: ""}
-  - {id: http-path, title: Path in the requests that test the proxy, default: /}
-  - {id: probe-url, title: URL at the virtual address that this computer must be able to reach (optional), default: ""}
-  - {id: config-file, title: Path of keepalived's configuration on the nodes, default: /etc/keepalived/keepalived.conf}
-  - {id: keepalived-unit, title: Name of keepalived's systemd service, default: keepalived}
-  - {id: held-packages, title: Other packages that another cluster on these hosts must not update, default: keepalived}
+  - {id: port, label: Proxy port, title: Port on which the proxy responds (one for all virtual addresses or one for each), default: "80"}
+  - {id: virtual-address, label: Virtual addresses, title: Virtual addresses (separated by spaces), default: ""}
+  - {id: http-host, label: Host name to test, title: Host name in the requests that test the proxy (optional), default: ""}
+  - {id: http-path, label: Path to test, title: Path in the requests that test the proxy, default: /}
+  - {id: probe-url, label: URL to test, title: URL at the virtual address that this computer must be able to reach (optional), default: ""}
+  - {id: config-file, label: Configuration file, title: Path of keepalived's configuration on the nodes, default: /etc/keepalived/keepalived.conf}
+  - {id: keepalived-unit, label: keepalived service, title: Name of keepalived's systemd service, default: keepalived}
+  - {id: held-packages, label: Protected packages, title: Other packages that another cluster on these hosts must not update, default: keepalived}
 
 discover:
   answers:

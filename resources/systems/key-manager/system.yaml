@@ -11,12 +11,12 @@ ssh:
     advice: Log in on the server's console, run "service ssh-server-g3 start", and resume the run
 
 settings:
-  - {id: second-ssh-port, title: Port of a second SSH server on the back ends that is not Tectia, default: ""}
-  - {id: front-ends, title: "Front ends, separated by spaces (default: the hosts whose supervisord has the group frontend)", default: ""}
-  - {id: back-ends, title: "Back ends, separated by spaces (default: the hosts whose supervisord has the group backend)", default: ""}
-  - {id: port, title: HTTPS port of the front ends, default: "443"}
-  - {id: client-user, title: The account that runs ssh-mgr-client on the front end, default: root}
-  - {id: backup-paths, title: "Further files and folders to back up, separated by spaces", default: ""}
+  - {id: second-ssh-port, label: Second SSH port, title: Port of a second SSH server on the back ends that is not Tectia, default: ""}
+  - {id: front-ends, label: Front ends, title: "Front ends, separated by spaces (default: the hosts whose supervisord has the group frontend)", default: ""}
+  - {id: back-ends, label: Back ends, title: "Back ends, separated by spaces (default: the hosts whose supervisord has the group backend)", default: ""}
+  - {id: port, label: HTTPS port, title: HTTPS port of the front ends, default: "443"}
+  - {id: client-user, label: Client account, title: The account that runs ssh-mgr-client on the front end, default: root}
+  - {id: backup-paths, label: Also back up, title: "Further files and folders to back up, separated by spaces", default: ""}
 
 # Only the front ends have certificates. Sites on other ports are left out.
 discover:

@@ -9,9 +9,9 @@ ssh:
   shell: none
 
 settings:
-  - {id: master, title: "The master, named as in the list of hosts", names-host: true}
+  - {id: master, label: Master, title: "The master, named as in the list of hosts", names-host: true}
   - {id: port, title: HTTPS port, default: "443"}
-  - {id: scheme, title: "https, or http for servers without TLS (also set the port)", default: https}
+  - {id: scheme, label: Protocol, title: "https, or http for servers without TLS (also set the port)", default: https}
   - {id: context, title: Servlet context, default: mss}
 
 https:

@@ -9,8 +9,8 @@ ssh:
   sudo: true
 
 settings:
-  - {id: kubeconfig, title: "Absolute path of the cluster's kubeconfig on your computer (optional, for the Services pane)", default: ""}
-  - {id: version-file, title: A file on the nodes whose rpm package has the product's version, default: /opt/opentext/csp/uninstall-mss.sh}
+  - {id: kubeconfig, label: Kubeconfig file, title: "Absolute path of the cluster's kubeconfig on your computer (optional, for the Services pane)", default: ""}
+  - {id: version-file, label: Version file, title: A file on the nodes whose rpm package has the product's version, default: /opt/opentext/csp/uninstall-mss.sh}
 
 observe: kubernetes
 poll:

@@ -18,22 +18,22 @@ components:
       or logical replication
 
 settings:
-  - {id: endpoint, title: URL of Patroni's REST API on each node, default: "http://127.0.0.1:8008"}
-  - {id: ca-file, title: Path of the REST API's CA certificate on the nodes (for TLS), default: ""}
-  - {id: cert-file, title: Path of a client certificate for the REST API on the nodes (for TLS), default: ""}
-  - {id: key-file, title: Path of that certificate's key on the nodes (for TLS), default: ""}
-  - {id: insecure, title: Skip the verification of the REST API's certificate (true or false), default: "false"}
-  - {id: config-file, title: Path of Patroni's configuration on the nodes, default: /etc/patroni/config.yml}
-  - {id: member-name, title: The node's name in Patroni, default: ""}
-  - {id: max-lag, title: Largest lag of a replica that counts as in sync, default: 1MB}
-  - {id: bin-dir, title: Folder of PostgreSQL's programs on the nodes, default: ""}
-  - {id: pooler, title: Address and port of the connection pooler on each node (or none), default: ""}
-  - {id: held-packages, title: Other packages that another cluster on these hosts must not update, default: ""}
-  - {id: dcs, title: Where Patroni keeps its state (only etcd is monitored), default: etcd}
-  - {id: etcd-endpoint, title: Client URL of the local etcd member or URLs of remote ones, default: "http://127.0.0.1:2379"}
-  - {id: etcd-ca-file, title: Path of etcd's CA certificate on the nodes (for TLS), default: ""}
-  - {id: etcd-cert-file, title: Path of a client certificate for etcd on the nodes (for TLS), default: ""}
-  - {id: etcd-key-file, title: Path of that certificate's key on the nodes (for TLS), default: ""}
+  - {id: endpoint, label: REST API URL, title: URL of Patroni's REST API on each node, default: "http://127.0.0.1:8008"}
+  - {id: ca-file, label: CA certificate, title: Path of the REST API's CA certificate on the nodes (for TLS), default: ""}
+  - {id: cert-file, label: Client certificate, title: Path of a client certificate for the REST API on the nodes (for TLS), default: ""}
+  - {id: key-file, label: Client key, title: Path of that certificate's key on the nodes (for TLS), default: ""}
+  - {id: insecure, label: Skip verification, title: Skip the verification of the REST API's certificate (true or false), default: "false"}
+  - {id: config-file, label: Configuration file, title: Path of Patroni's configuration on the nodes, default: /etc/patroni/config.yml}
+  - {id: member-name, label: Member name, title: The node's name in Patroni, default: ""}
+  - {id: max-lag, label: Largest lag, title: Largest lag of a replica that counts as in sync, default: 1MB}
+  - {id: bin-dir, label: Program folder, title: Folder of PostgreSQL's programs on the nodes, default: ""}
+  - {id: pooler, label: Connection pooler, title: Address and port of the connection pooler on each node (or none), default: ""}
+  - {id: held-packages, label: Protected packages, title: Other packages that another cluster on these hosts must not update, default: ""}
+  - {id: dcs, label: Configuration store, title: Where Patroni keeps its state (only etcd is monitored), default: etcd}
+  - {id: etcd-endpoint, label: etcd URL, title: Client URL of the local etcd member or URLs of remote ones, default: "http://127.0.0.1:2379"}
+  - {id: etcd-ca-file, label: etcd CA certificate, title: Path of etcd's CA certificate on the nodes (for TLS), default: ""}
+  - {id: etcd-cert-file, label: etcd client certificate, title: Path of a client certificate for etcd on the nodes (for TLS), default: ""}
+  - {id: etcd-key-file, label: etcd client key, title: Path of that certificate's key on the nodes (for TLS), default: ""}
 
 kinds:
   database: {title: Database without etcd}

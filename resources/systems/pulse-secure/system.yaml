@@ -11,11 +11,11 @@ ssh:
 settings:
   - {id: port, title: HTTPS port, default: "443"}
   - {id: realm, title: Realm of the administrator, default: Admin Users}
-  - {id: mode, title: "active-passive or active-active (required for an active/active pair, and without the REST API)", default: ""}
-  - {id: member-names, title: "Member names that differ from the host names, as HOST=MEMBER separated by spaces", default: ""}
-  - {id: utc-offset, title: "Time zone of the appliances, such as +02:00", default: "+00:00"}
-  - {id: protect-export, title: Protect the exported configuration with a password (true or false), default: "true"}
-  - {id: export-password, title: "A password of your choice for the exported configuration (importing it needs this password)", secret: true}
+  - {id: mode, label: Cluster mode, title: "active-passive or active-active (required for an active/active pair, and without the REST API)", default: ""}
+  - {id: member-names, label: Member names, title: "Member names that differ from the host names, as HOST=MEMBER separated by spaces", default: ""}
+  - {id: utc-offset, label: Time zone, title: "Time zone of the appliances, such as +02:00", default: "+00:00"}
+  - {id: protect-export, label: Protect the export, title: Protect the exported configuration with a password (true or false), default: "true"}
+  - {id: export-password, label: Export password, title: "A password of your choice for the exported configuration (importing it needs this password)", secret: true}
 
 https:
   port: $port

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Discovering, connecting and editing hosts, through the stand-in for ssh.
-#include "tests/support/StandInHosts.h"
+#include "tests/support/StandInServices.h"
 
 #include "core/service/Services.h"
 #include "core/service/cluster/Systems.h"
@@ -141,6 +141,30 @@ TEST_F(CtlHosts, discoverTellsAbsentFromUnchecked)
                   .value(u"unchecked")[0][u"code"]
                   .toString(),
               u"system-not-accepted");
+}
+
+TEST_F(CtlHosts, discoverOffersTheServicesOfAnUnknownHost)
+{
+    test::runStandInServices(hosts);
+    const Said review = call("system test service a --ssh-config ~/config", 1);
+    EXPECT_TRUE(review.errors.contains("run_health()"));
+    EXPECT_FALSE(review.errors.contains("service_restart()"));
+    EXPECT_TRUE(call("system show service")
+                    .last()
+                    .value(u"text")
+                    .toString()
+                    .contains(u"service_restart()"));
+    call("connect --system service --accept-system --setting unit=queue --setting health=true "
+         "--ssh-config ~/config a b c");
+    EXPECT_EQ(valuesAfter("cluster settings", "min-up").substr(0, 3), "a=2");
+
+    const QJsonValue services =
+        call("discover a --ssh-config ~/config", 1).last().value(u"services");
+    ASSERT_EQ(services.toArray().size(), 1);
+    EXPECT_EQ(services[0][u"package"].toString(), u"queue-server");
+    EXPECT_THAT(printed("discover a --ssh-config ~/config"),
+                testing::HasSubstr("quoratectl connect --system service --setting unit=queue "
+                                   "--setting health=COMMAND"));
 }
 
 TEST_F(CtlHosts, proposalsAreValidatedAndUseTheOperatorsNames)

@@ -10,6 +10,8 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QStackedWidget>
 
 namespace quorate::scenes {
@@ -63,6 +65,28 @@ INSTANTIATE_TEST_SUITE_P(Screens, Glance,
 INSTANTIATE_TEST_SUITE_P(Nodes, Glance,
                          testing::Values("nodes-restart", "overview-without-quorum", "updates",
                                          "run-paused-on-request", "run-cancelled"));
+
+class DialogGlance : public testing::TestWithParam<const char*> {};
+
+TEST_P(DialogGlance, FitsALaptop)
+{
+    ui::Theme theme;
+    theme.install(*qApp);
+    std::unique_ptr<Stage> stage;
+    const std::vector<Scene> scenes = connectScenes();
+    QWidget* dialog =
+        std::ranges::find(scenes, test::text(GetParam()), &Scene::name)->build(stage, theme);
+    ui::SceneOptions options;
+    options.size = {1366, 768};
+    ASSERT_FALSE(ui::SceneRenderer(theme).render(*dialog, options).isNull());
+    EXPECT_LE(dialog->height(), options.size.height());
+    EXPECT_EQ(dialog->findChild<QScrollArea*>()->verticalScrollBar()->maximum(), 0);
+    qApp->setStyleSheet({});
+}
+
+INSTANTIATE_TEST_SUITE_P(Connecting, DialogGlance,
+                         testing::Values("connect-service", "connect-service-fails",
+                                         "connect-review"));
 
 } // namespace
 } // namespace quorate::scenes

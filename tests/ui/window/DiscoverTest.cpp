@@ -3,7 +3,9 @@
 
 #include "core/service/Services.h"
 #include "core/service/cluster/KnownClusters.h"
-#include "tests/support/StandInHosts.h"
+#include "tests/support/StandInServices.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/connect/ConnectDialog.h"
@@ -11,6 +13,8 @@
 #include <QAction>
 #include <QComboBox>
 #include <QPlainTextEdit>
+#include <QPushButton>
+#include <QSpinBox>
 
 namespace quorate::ui {
 namespace {
@@ -80,6 +84,13 @@ protected:
         return services->store().clusters().profiles().value();
     }
 
+    void runServices()
+    {
+        test::runStandInServices(hosts);
+        ASSERT_TRUE(services->systems().accept(*services->systems().find(u"service"_qs).value()));
+    }
+    QString focusedName() { return find<QWidget>("connectDialog")->focusWidget()->objectName(); }
+
     test::StandInHosts hosts;
     std::unique_ptr<service::Services> services;
 };
@@ -138,6 +149,87 @@ TEST_F(DiscoverHosts, AHostWithoutAKnownSystemIsKeptForChoosingTheProduct)
     EXPECT_TRUE(find<NoticeBar>("connectNotice")->text().contains(u"demo, other"));
     ASSERT_TRUE(press("hostsButton"));
     EXPECT_EQ(find<QPlainTextEdit>("hostsEdit")->toPlainText(), u"a");
+}
+
+TEST_F(DiscoverHosts, AnyServiceIsChosenTriedAndConnected)
+{
+    runServices();
+    ASSERT_TRUE(goOnTo(Step::Service));
+    const auto* table = find<TableView>("runningServices");
+    EXPECT_EQ(table->model()->rowCount(), 1);
+    EXPECT_TRUE(table->selectionAsText().contains(u"queue\tqueue-server 1.2.3"));
+    EXPECT_EQ(hosts.logins("a"), 1);
+    ASSERT_TRUE(goOnTo(Step::Service));
+    EXPECT_EQ(focusedName(), u"healthEdit");
+
+    const char* command = R"sh(cat "$HOST/it's up" # $(false) `false`)sh";
+    type("serviceHostsEdit", "a b, c");
+    type("healthEdit", command);
+    EXPECT_EQ(find<QSpinBox>("minUpSpin")->value(), 2);
+    EXPECT_EQ(hosts.logins("b"), 0) << "nothing runs while it is typed";
+    ASSERT_TRUE(goOnTo(Step::Service));
+    EXPECT_EQ(find<StatusPill>("healthVerdict")->word(), u"Succeeds on no host");
+    EXPECT_TRUE(find<QLabel>("healthAnswers")->text().contains(u"No such file"));
+
+    for (const QByteArray host : {"a", "b", "c"}) {
+        hosts.write(host + "/it's up", "<b>in sync</b>");
+    }
+    ASSERT_TRUE(goOnTo(Step::Service));
+    EXPECT_EQ(find<StatusPill>("healthVerdict")->word(), u"Succeeds on 3 hosts");
+    EXPECT_EQ(find<QLabel>("healthAnswers")->text(), u"a answers: <b>in sync</b>");
+    EXPECT_TRUE(stored().empty());
+    ASSERT_TRUE(goOnTo(Step::Environment));
+    EXPECT_EQ(focusedName().section(u'-', 0, 0), u"connect");
+    EXPECT_EQ(stored().at(0).file.settings, (Variables{{u"unit"_qs, u"queue"_qs},
+                                                       {u"health"_qs, test::text(command)},
+                                                       {u"min-up"_qs, u"2"_qs}}));
+}
+
+TEST_F(DiscoverHosts, AnEditedHealthCommandIsTriedAgain)
+{
+    runServices();
+    ASSERT_TRUE(goOnTo(Step::Service));
+    type("healthEdit", "true");
+    ASSERT_TRUE(goOnTo(Step::Service));
+    EXPECT_EQ(find<QPushButton>("nextButton")->text(), u"Connect");
+    type("healthEdit", "false");
+    EXPECT_EQ(find<QPushButton>("nextButton")->text(), u"Try command");
+}
+
+TEST_F(DiscoverHosts, ServicesThatCannotBeListedAreNotShownAsNone)
+{
+    runServices();
+    hosts.write("a/no-systemd", "");
+    ASSERT_TRUE(goOnTo(Step::Source));
+    EXPECT_TRUE(find<NoticeBar>("connectNotice")->text().contains(u"Failed to connect to bus"));
+    EXPECT_EQ(focusedName(), u"discoverEdit");
+}
+
+TEST_F(DiscoverHosts, AMissingSettingGetsTheFocus)
+{
+    runServices();
+    ASSERT_TRUE(goOnTo(Step::Service) && press("productLink"));
+    auto* system = find<QComboBox>("systemCombo");
+    EXPECT_EQ(system->currentIndex(), -1);
+    system->setCurrentIndex(system->findData(u"service"_qs));
+    type("setting-unit", "queue");
+    ASSERT_TRUE(press("testHostsButton"));
+    EXPECT_TRUE(find<NoticeBar>("connectNotice")->text().contains(u"Health command (health)"));
+    EXPECT_EQ(focusedName(), u"setting-health");
+}
+
+TEST_F(DiscoverHosts, AnEditedDefinitionIsReviewedFromDiscoverByItsDifference)
+{
+    const QByteArray file = "home/systems/demo/system.yaml";
+    hosts.write(file, hosts.read(file).replace("default: \"80\"", "default: \"81\""));
+    ASSERT_TRUE(goOnTo(Step::Source));
+    find<NoticeBar>("connectNotice")->findChild<QPushButton*>()->click();
+    const auto* shown = find<QPlainTextEdit>("definitionCommands");
+    EXPECT_EQ(shown->toPlainText(), u"- settings[port].default: 80\n+ settings[port].default: 81");
+    ASSERT_TRUE(press("wholeTextCheck"));
+    EXPECT_TRUE(shown->toPlainText().contains(u"$HOST/members"));
+    ASSERT_TRUE(press("reviewedCheck") && goOnTo(Step::Found));
+    EXPECT_TRUE(find<QAbstractButton>("found-demo")->isChecked());
 }
 
 TEST_F(DiscoverHosts, TheOtherSystemsAreOfferedInTheSamePass)

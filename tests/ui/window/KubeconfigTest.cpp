@@ -8,8 +8,6 @@
 #include "ui/common/widget/Notices.h"
 #include "ui/connect/ConnectDialog.h"
 
-#include <QToolButton>
-
 namespace quorate::ui {
 namespace {
 
@@ -165,7 +163,7 @@ TEST_F(KubeconfigDialog, EtcdIsFoldedAwayAtFirst)
 {
     openDialog(kubeconfig());
     EXPECT_FALSE(field("--etcd-key")->isVisible());
-    dialog->findChild<QToolButton*>(QStringLiteral("moreButton"))->click();
+    dialog->findChild<QAbstractButton*>(QStringLiteral("moreButton"))->click();
     EXPECT_TRUE(field("--etcd-key")->isVisible());
     EXPECT_TRUE(field("--etcd-cert")->isVisible());
     EXPECT_TRUE(field("--etcd-ca")->isVisible());
@@ -178,7 +176,7 @@ TEST_F(KubeconfigDialog, EtcdsFilesAreCheckedTogetherAndSealed)
     const test::Identity client = authority.issue();
     const QString other = folder.write(QStringLiteral("other.key"), authority.issue().key.toPem());
     openDialog(kubeconfig());
-    dialog->findChild<QToolButton*>(QStringLiteral("moreButton"))->click();
+    dialog->findChild<QAbstractButton*>(QStringLiteral("moreButton"))->click();
     type("--etcd-cert", folder.write(QStringLiteral("client.crt"), client.certificate.toPem()));
     choose("lab");
     EXPECT_EQ(dialog->controller().problem()->code, QStringLiteral("etcd-incomplete"));

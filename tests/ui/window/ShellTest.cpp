@@ -196,6 +196,21 @@ TEST_F(Shell, ARemovedNodeIsNotCountedAsConnected)
     EXPECT_EQ(find<QLabel>("connectionLabel")->text(), test::text("Connected to 3 of 3 nodes"));
 }
 
+TEST_F(Shell, TheGuideRanksTitlesAboveHeadingsAndHeadingsAboveText)
+{
+    GuideWindow guide(theme, nullptr);
+    const auto* pages = guide.findChild<QListWidget*>(test::text("guidePages"));
+    for (const auto& [words, title] :
+         {std::pair("certificates", u"Certificates"), std::pair("patroni", u"Patroni"),
+          std::pair("sudo", u"Connect and sign in")}) {
+        guide.search(test::text(words));
+        ASSERT_GT(pages->count(), 1) << words;
+        EXPECT_TRUE(pages->item(0)->text().contains(QStringView(title)))
+            << pages->item(0)->text().toStdString();
+    }
+    EXPECT_EQ(guide.findChild<QTextBrowser*>()->textCursor().block().text(), u"sudo");
+}
+
 TEST_F(Shell, TheGuideIsSearchedOnceTypingPauses)
 {
     const GuideWindow guide(theme, nullptr);

@@ -3,6 +3,7 @@
 
 #include "tests/support/ChildProcess.h"
 #include "tests/support/Languages.h"
+#include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 
 #include <QCoreApplication>
@@ -177,6 +178,24 @@ TEST(BashCompletion, OffersCommandsAndTheirOptions)
         EXPECT_EQ(printedByBash(script, u"completion.bash"_qs, test::text(line).split(u' ')),
                   test::text(choices))
             << line;
+    }
+}
+
+TEST(BashCompletion, OffersProceduresAndSystems)
+{
+    const test::TempDir home;
+    home.write(u"systems/etcd-mine/system.yaml"_qs, "");
+    const QString script = uR"(source "$0"; COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
+        _quoratectl "$1"; echo "${COMPREPLY[*]}")"_qs;
+    for (const auto& [line, choices] : {std::pair{"plan --procedure galera-rest", "galera-restart"},
+                                        {"plan --procedure = service-st", "service-start"},
+                                        {"connect --system et", "etcd etcd-mine"},
+                                        {"system new x --copy pat", "patroni"},
+                                        {"system test et", "etcd etcd-mine"},
+                                        {"system test etcd et", ""}}) {
+        const QStringList words =
+            QStringList{u"--home"_qs, home.path()} + test::text(line).split(u' ');
+        EXPECT_EQ(printedByBash(script, u"completion.bash"_qs, words), test::text(choices)) << line;
     }
 }
 

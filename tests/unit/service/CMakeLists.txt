@@ -9,6 +9,7 @@ quorate_test(NAME service_unit IN service_tests LABEL unit TIMEOUT 1200
     CertificateNeedsTest.cpp
     ClusterIdentityTest.cpp
     ClusterSettingsTest.cpp
+    ConnectFormTest.cpp
     DispatcherTest.cpp
     DoorsTest.cpp
     HistoryKeeperTest.cpp

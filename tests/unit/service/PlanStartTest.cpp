@@ -280,6 +280,26 @@ TEST_F(PlanStart, ADefinitionStaysAcceptedUntilItExecutesSomethingElse)
     EXPECT_FALSE(all.isAccepted(definition(claim.constData(), "reboot")));
 }
 
+TEST_F(PlanStart, WhatAnOlderReleaseAcceptedStaysAcceptedAndIsNoBaseForADifference)
+{
+    const test::TempDir own;
+    const auto definition = [&own](const QByteArray& poll) {
+        own.write(text("system.yaml"), "format: 1\nid: x\nrules: [{at-least: 1}]\ntitle: X\n"
+                                       "poll: {jq: ., answers: {a: {run: "
+                                           + poll + "}}}");
+        return *systems::readDefinition(own.path()).value();
+    };
+    Systems all(*context);
+    ASSERT_TRUE(all.accept(definition("uptime")));
+    EXPECT_EQ(all.review(definition("halt")).text,
+              u"- poll.answers.a.run: uptime\n+ poll.answers.a.run: halt");
+
+    const QByteArray asReleased = "digest:" + definition("date").digest.toHex();
+    ASSERT_TRUE(store->setSetting(text("system/x/accepted"), QString::fromLatin1(asReleased)));
+    EXPECT_TRUE(all.isAccepted(definition("date")));
+    EXPECT_TRUE(all.review(definition("halt")).text.startsWith(u"format: 1"));
+}
+
 TEST_F(PlanStart, AReopenedRunCanBeTranslated)
 {
     const auto made = plan();

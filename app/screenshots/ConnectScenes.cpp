@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/screenshots/Scenes.h"
+
+#include "core/base/PlainFile.h"
+#include "core/system/Folders.h"
+#include "ui/connect/ConnectDialog.h"
+#include "ui/connect/HostsPage.h"
+
+#include <QDir>
+#include <QLineEdit>
+#include <QPushButton>
+
+namespace quorate::scenes {
+namespace {
+
+/// Null if the system definitions cannot be opened.
+ui::ConnectDialog* dialogWithSystems(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    const std::vector<Scene> scenes = catalogue();
+    const auto first = std::ranges::find(scenes, QStringLiteral("connect"), &Scene::name);
+    auto* dialog = qobject_cast<ui::ConnectDialog*>(first->build(stage, theme));
+    return stage->services ? dialog : nullptr;
+}
+
+service::HostReport brokerReport(const QString& host, bool isHealthy)
+{
+    Observation seen;
+    seen.self.state = isHealthy ? NodeState::Ready : NodeState::NotReady;
+    if (!isHealthy) {
+        Condition failure;
+        failure.text = QStringLiteral("The health command failed: RabbitMQ is not running");
+        seen.self.conditions.push_back(failure);
+    }
+    const QJsonObject answer{{QStringLiteral("text"), QStringLiteral("RabbitMQ is running")}};
+    return {.host = NodeId{host}, .result = seen, .answers = {{service::kHealthSetting, answer}}};
+}
+
+QWidget* serviceDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme, int healthy)
+{
+    ui::ConnectDialog* dialog = dialogWithSystems(stage, theme);
+    if (dialog == nullptr) {
+        return nullptr;
+    }
+    const QStringList hosts = QStringLiteral("mq-1 mq-2 mq-3").split(u' ');
+    const QString broker = QStringLiteral("rabbitmq-server");
+    const QString exporter = QStringLiteral("prometheus-node-exporter");
+    dialog->controller().showSurvey(service::HostSurvey{
+        .host = {.name = hosts.first()},
+        .services = {{broker, broker, QStringLiteral("3.10.8"), QList{5672, 15672, 25672}},
+                     {exporter, exporter, QStringLiteral("1.5.0"), QList<int>{9100}}}});
+    dialog->findChild<QLineEdit*>(QStringLiteral("serviceHostsEdit"))->setText(hosts.join(u' '));
+    dialog->findChild<QLineEdit*>(QStringLiteral("healthEdit"))
+        ->setText(QStringLiteral("rabbitmq-diagnostics -q check_running"));
+    std::vector<service::HostReport> reports;
+    for (const QString& host : hosts) {
+        reports.push_back(brokerReport(host, std::ssize(reports) < healthy));
+    }
+    dialog->controller().showTests(reports);
+    return dialog;
+}
+
+QWidget* missingSetting(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    ui::ConnectDialog* dialog = dialogWithSystems(stage, theme);
+    if (dialog == nullptr) {
+        return nullptr;
+    }
+    dialog->findChild<ui::HostsPage*>()->fill(
+        service::kAnyService, {.hosts = QStringLiteral("mq-1 mq-2 mq-3").split(u' '),
+                               .settings = {{service::kUnitSetting, QStringLiteral("nats")}}});
+    dialog->findChild<QPushButton*>(QStringLiteral("testHostsButton"))->click();
+    return dialog;
+}
+
+/// The template was accepted, and its status command was then filled in.
+QWidget* changedDefinition(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    constexpr qint64 kBytesMax = 64LL * 1024;
+    ui::ConnectDialog* dialog = dialogWithSystems(stage, theme);
+    if (dialog == nullptr) {
+        return nullptr;
+    }
+    const QString id = QStringLiteral("mydb");
+    service::Systems& all = stage->services->systems();
+    const QString path = QDir(systems::createDefinition(stage->folder->path(), id, {}).value_or(id))
+                             .filePath(QStringLiteral("system.yaml"));
+    const auto edited =
+        all.find(id)
+            .and_then([&all](const systems::DefinitionPtr& first) { return all.accept(*first); })
+            .and_then([&path] { return readPlainFile(path, kBytesMax); })
+            .and_then([&path](QByteArray text) {
+                return savePlainFile(
+                    path,
+                    text.replace("echo 'The definition has no status command yet.' >&2; exit 1",
+                                 "curl -fsS -m 2 http://127.0.0.1:8080/status"));
+            });
+    dialog->controller().testHosts(id, {.hosts = {QStringLiteral("db-1")}});
+    return edited ? dialog : nullptr;
+}
+
+} // namespace
+
+std::vector<Scene> connectScenes()
+{
+    return {{QStringLiteral("connect-service"),
+             [](auto& stage, auto& theme) { return serviceDialog(stage, theme, 3); }},
+            {QStringLiteral("connect-service-fails"),
+             [](auto& stage, auto& theme) { return serviceDialog(stage, theme, 2); }},
+            {QStringLiteral("connect-required"), missingSetting},
+            {QStringLiteral("connect-review"), changedDefinition}};
+}
+
+} // namespace quorate::scenes
