@@ -451,7 +451,7 @@ void ConnectDialog::showService()
     const service::HealthTrial trial = service::healthTrialOf(m_controller->tests());
     if (m_shown != m_service) {
         m_service->offer(survey.services, m_start->hostList());
-        makeRoom(500);
+        makeRoom(580);
     }
     m_service->showTrial(trial);
     turnTo(m_service, service::noKnownSystem(survey.host.name).translated(),

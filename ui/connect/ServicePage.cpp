@@ -75,6 +75,8 @@ QWidget* ServicePage::makeForm(const Theme& theme)
     m_minUp->setObjectName(QStringLiteral("minUpSpin"));
     m_minUp->setAccessibleName(tr("Must stay up"));
     m_minUp->setRange(1, 1);
+    m_minUp->setButtonSymbols(QAbstractSpinBox::NoButtons);
+    m_minUp->setMinimumWidth(theme.px(56));
     m_outOf = new TextLabel(theme, TextStyle::Body, {}, card);
     auto* count = new QHBoxLayout;
     count->addWidget(m_minUp);
