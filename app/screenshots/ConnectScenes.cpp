@@ -3,10 +3,12 @@
 
 #include "core/base/PlainFile.h"
 #include "core/system/Folders.h"
+#include "ui/connect/CommandsPage.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/connect/HostsPage.h"
 
 #include <QDir>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 
@@ -95,6 +97,10 @@ QWidget* changedDefinition(std::unique_ptr<Stage>& stage, ui::Theme& theme)
                                  "curl -fsS -m 2 http://127.0.0.1:8080/status"));
             });
     dialog->controller().testHosts(id, {.hosts = {QStringLiteral("db-1")}});
+    for (QLabel* label : dialog->findChild<ui::CommandsPage*>()->findChildren<QLabel*>()) {
+        label->setText(label->text().replace(
+            QFileInfo(path).path(), QStringLiteral("~/.local/share/quorate/systems/mydb")));
+    }
     return edited ? dialog : nullptr;
 }
 

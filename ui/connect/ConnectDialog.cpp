@@ -75,7 +75,12 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
             button->setProperty("kind", QStringLiteral("secondary"));
         }
     }
+    connectParts();
+    refresh();
+}
 
+void ConnectDialog::connectParts()
+{
     connect(m_start, &SourcePage::changed, this, &ConnectDialog::refresh);
     connect(m_start, &SourcePage::productWanted, this, &ConnectDialog::chooseProduct);
     connect(m_found, &FoundPage::changed, this, &ConnectDialog::refresh);
@@ -100,7 +105,6 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
             accept();
         }
     });
-    refresh();
 }
 
 QLayout* ConnectDialog::makeButtons()

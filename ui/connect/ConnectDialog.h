@@ -54,6 +54,7 @@ private:
     QWidget* makeProgramPage();
     QWidget* makeEnvironmentPage();
     QLayout* makeButtons();
+    void connectParts();
     void cancel();
     void refresh();
     void showNotice();

@@ -96,9 +96,10 @@ void ServicePage::offer(const service::RunningServices& services, service::HostL
 {
     constexpr int kRowsMax = 5;
     const QSignalBlocker quiet(this);
-    if (std::exchange(m_discovered, std::move(discovered)).hosts != m_discovered.hosts) {
-        m_hosts->setText(m_discovered.hosts.join(u' '));
+    if (discovered.hosts != m_discovered.hosts) {
+        m_hosts->setText(discovered.hosts.join(u' '));
     }
+    m_discovered = std::move(discovered);
     m_model->setRows(services);
     m_table->fitHeight(std::min(int(services.size()), kRowsMax));
     if (m_table->chosenId().isEmpty()) {

@@ -215,7 +215,7 @@ void SettingsForm::showSource(const QString& id)
     } else if (isPending && !row.isRequired) {
         row.source->setText(tr("not discovered"));
     }
-    row.source->setTone(highest > Source::Discovered ? Tone::Plain : Tone::Muted);
+    row.source->setTone(highest > Source::Discovered || row.isRequired ? Tone::Plain : Tone::Muted);
     row.field->setAccessibleDescription(dotted({row.source->text(), row.field->placeholderText()}));
     row.field->setToolTip(QLatin1String("<p>") + row.field->placeholderText().toHtmlEscaped());
 }
