@@ -117,7 +117,7 @@ bool DemoDriver::advance()
         if (m_hasAskedForCluster) {
             picture(QStringLiteral("metering"));
         }
-        window().showPane(QStringLiteral("upgradePane"));
+        window().showPaneOfSome(QStringLiteral("upgradePane"));
         return startOver();
     case Stage::Wizard: return driveWizard();
     case Stage::Run: return watchRun();

@@ -8,18 +8,34 @@
 #include "ui/metering/ImportDialog.h"
 #include "ui/metering/MeteringPane.h"
 #include "ui/metering/PoolDialog.h"
+#include "ui/metering/UsageWords.h"
 
 #include <QCoreApplication>
 #include <QLabel>
-#include <QTabBar>
+#include <QMenu>
+#include <QPushButton>
 
 namespace quorate::scenes {
 namespace {
 
 using fixtures::UsageWish;
 
+void processUntil(const std::function<bool()>& isThere)
+{
+    while (!isThere()) {
+        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents); // an answer arrives
+    }
+}
+
+report::UsageDataPtr withFiles(report::UsageData data)
+{
+    data.files = {{QStringLiteral("CAD"), {QStringLiteral("usage.csv")}},
+                  {QStringLiteral("Terminal emulator, production"), {QStringLiteral("lmgrd.log")}}};
+    return std::make_shared<const report::UsageData>(std::move(data));
+}
+
 /// The metering pane with injected data. Waits until the pane has its results.
-Scene usageScene(const char* name, const UsageWish& wish, int days, const char* pool = nullptr)
+Scene usageScene(const char* name, const UsageWish& wish, int days)
 {
     return {QString::fromLatin1(name),
             [=](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
@@ -29,51 +45,46 @@ Scene usageScene(const char* name, const UsageWish& wish, int days, const char* 
                 if (wish.days == 0) {
                     return stage->window.get();
                 }
-                report::UsageQuestion question{.days = days};
-                if (pool != nullptr) {
-                    question.only[metering::field::Pool] = {QString::fromLatin1(pool)};
-                }
-                pane->controller().ask(question);
+                pane->controller().ask({.days = days});
                 UsageWish made = wish;
                 made.until = stage->clock.now();
-                pane->controller().setData(fixtures::usageData(made));
-                while (!pane->controller().isWhole()) {
-                    QCoreApplication::processEvents( // scenes have no event loop of their own
-                        QEventLoop::WaitForMoreEvents);
-                }
+                pane->controller().setData(withFiles(*fixtures::usageData(made)));
+                processUntil([pane] { return pane->controller().isWhole(); });
                 return stage->window.get();
             }};
 }
 
-/// The pane with another tab selected or, with `isDialog`, the first pool's dialog.
-Scene tabScene(const char* name, int tab, bool isDialog)
+/// The pane with its sessions grouped by `title`, which fills the table with this name.
+Scene groupScene(const char* name, const QString& title, const char* table)
 {
     return {QString::fromLatin1(name),
             [=](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
                 QWidget* window = usageScene("", {.days = 7}, 7).build(stage, theme);
-                window->findChild<QTabBar*>(QStringLiteral("usageTabs"))->setCurrentIndex(tab);
-                const auto waitFor = [](const std::function<bool()>& isThere) {
-                    while (!isThere()) {
-                        QCoreApplication::processEvents( // an answer arrives
-                            QEventLoop::WaitForMoreEvents);
-                    }
-                };
-                if (!isDialog) {
-                    auto* table = window->findChild<ui::TableView*>(
-                        tab == 6 ? QStringLiteral("peakTable") : QStringLiteral("hostTable"));
-                    waitFor([&] { return tab == 5 || table->proxy()->rowCount() > 0; });
-                    return window;
-                }
-                auto* pane = stage->window->findChild<ui::MeteringPane*>();
-                auto* dialog =
-                    new ui::PoolDialog(stage->context, pane->controller(),
-                                       pane->controller().board().facts.pools.back(), window);
-                dialog->setAttribute(Qt::WA_DontShowOnScreen);
-                dialog->show();
-                const auto* meaning = dialog->findChild<QLabel*>(QStringLiteral("poolMeaning"));
-                waitFor([&] { return !meaning->text().isEmpty(); });
-                return dialog;
+                window->setAttribute(Qt::WA_DontShowOnScreen);
+                window->show(); // folded tables are computed only while they are visible
+                window->findChild<ui::MeteringPane*>()->focusFilter();
+                QMenu* menu =
+                    window->findChild<QPushButton*>(QStringLiteral("groupButton"))->menu();
+                Q_EMIT menu->aboutToShow();
+                const QList<QAction*> items = menu->actions();
+                (*std::ranges::find(items, title, &QAction::text))->trigger();
+                const auto* view = window->findChild<ui::TableView*>(QLatin1String(table));
+                processUntil([view] { return view->proxy()->rowCount() > 0; });
+                return window;
             }};
+}
+
+QWidget* limitDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    QWidget* window = usageScene("", {.days = 7}, 7).build(stage, theme);
+    ui::MeteringController& controller = window->findChild<ui::MeteringPane*>()->controller();
+    auto* dialog = new ui::PoolDialog(stage->context, controller,
+                                      controller.board().facts.pools.back(), window);
+    dialog->setAttribute(Qt::WA_DontShowOnScreen);
+    dialog->show();
+    const auto* meaning = dialog->findChild<QLabel*>(QStringLiteral("poolMeaning"));
+    processUntil([meaning] { return !meaning->text().isEmpty(); });
+    return dialog;
 }
 
 Scene importScene(const char* name, const char* file, const QByteArray& bytes,
@@ -101,7 +112,6 @@ Scene importScene(const char* name, const char* file, const QByteArray& bytes,
 
 std::vector<Scene> meteringScenes()
 {
-    constexpr auto kEmulator = "Terminal emulator, production";
     constexpr auto kUnknownHeaders = "Who;Arrived;Left;Tool;Site\n"
                                      "berta;02.03.2026 08:12;02.03.2026 11:40;CAD;Ulm\n"
                                      "bert;02.03.2026 08:30;02.03.2026 17:05;CAD;Ulm\n"
@@ -109,15 +119,15 @@ std::vector<Scene> meteringScenes()
                                      "jan;unknown;02.03.2026 12:00;CAM;Berlin\n";
     return {
         usageScene("metering-empty", {.days = 0}, 30),
-        usageScene("metering-week", {.days = 21}, 7, kEmulator),
-        usageScene("metering", {.days = 200, .peak = 76, .growth = 0.9}, 30, kEmulator),
-        usageScene("metering-year", {.days = 365, .peak = 40, .growth = 0.9}, 365, kEmulator),
-        usageScene("metering-over", {.days = 60, .peak = 118}, 30, kEmulator),
+        usageScene("metering-week", {.days = 21}, 7),
+        usageScene("metering", {.days = 200, .peak = 76, .growth = 0.9}, 30),
+        usageScene("metering-year", {.days = 365, .peak = 40, .growth = 0.9}, 365),
+        usageScene("metering-over", {.days = 60, .peak = 118}, 30),
         usageScene("metering-gap", {.days = 60, .gapFrom = 40}, 30),
-        tabScene("metering-hosts", 4, false),
-        tabScene("metering-pools", 5, false),
-        tabScene("metering-pool", 5, true),
-        tabScene("metering-peaks", 6, false),
+        groupScene("metering-hosts", metering::Names().titleOf(metering::field::Host).translated(),
+                   "hostTable"),
+        groupScene("metering-peaks", ui::periodWords(metering::Period::Day), "peakTable"),
+        {QStringLiteral("metering-pool"), limitDialog},
         importScene("metering-import", "march.csv", kUnknownHeaders, {.zone = metering::Zone()}),
         importScene("metering-import-chosen", "march.csv", kUnknownHeaders,
                     {.zone = metering::Zone(),

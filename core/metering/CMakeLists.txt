@@ -50,6 +50,7 @@ quorate_library(NAME metering_store
   LINKS quorate::metering quorate::store)
 quorate_library(NAME metering_report
   SOURCES
+    report/PoolMoments.cpp
     report/SessionRows.cpp
     report/Sheet.cpp
     report/SheetCharts.cpp

@@ -234,7 +234,7 @@ public:
         }
         for (int at = 0; at < int(cells.size()); ++at) {
             if (!isGiven[std::size_t(at)]) {
-                place(meaningOf(cells.at(at)), at);
+                place(isLoginTime(at) ? int(Start) : meaningOf(cells.at(at)), at);
             }
         }
         if (!m_head.isOfSessions()) {
@@ -261,6 +261,17 @@ public:
     }
 
 private:
+    /// "Login" is a user's name in some tables, and the start of the session in others.
+    [[nodiscard]] bool isLoginTime(int column) const
+    {
+        const auto isStart = [](const QString& cell) { return meaningOf(cell) == Start; };
+        return plain(withoutZone(m_head.cells.at(column))) == u"login"
+               && std::ranges::none_of(m_head.cells, isStart)
+               && holds(m_samples, column, [](const QString& cell) {
+                      return cell.contains(u':') && parseTime(cell.toStdString());
+                  });
+    }
+
     void place(int meaning, int column)
     {
         int* own = placeOf(m_head, meaning);

@@ -142,10 +142,11 @@ QString captionOf(const service::ClusterStatus& status, TimePoint now)
         return isOfQuorum && status.assessment.service.headline.isEmpty() ? QObject::tr("at risk")
                                                                           : QObject::tr("degraded");
     case quorum::ClusterState::Lost:
-        return isNotInstalled(status.assessment) ? QObject::tr("not installed")
-               : !isOfQuorum                     ? QObject::tr("not serving")
-               : status.assessment.rules.empty() ? QObject::tr("quorum lost")
-                                                 : QObject::tr("rule broken");
+        if (isNotInstalled(status.assessment)) {
+            return QObject::tr("not installed");
+        }
+        return isOfQuorum && status.assessment.rules.empty() ? QObject::tr("quorum lost")
+                                                             : QObject::tr("not serving");
     case quorum::ClusterState::Unknown: break;
     }
     if (service::headlineOf(status).state == quorum::ClusterState::Lost) {

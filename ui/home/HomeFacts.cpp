@@ -285,7 +285,7 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
                        .toolTip = [](const Row& row) { return row.work; }});
     columns.push_back(
         {.info = {.id = QStringLiteral("age"),
-                  .title = QObject::tr("Age"),
+                  .title = QObject::tr("Last response"),
                   .numeric = true,
                   .ageing = true},
          .text =

@@ -11,6 +11,12 @@
 
 namespace quorate::ui {
 
+/// A pause that the operator asked for is listed, but is no issue.
+[[nodiscard]] inline bool isIssue(const service::Need& need)
+{
+    return need.kind != service::Need::Kind::Run || need.severity != Severity::Info;
+}
+
 /// The home page's content, computed without widgets.
 struct ClusterRow {
     QString id{};

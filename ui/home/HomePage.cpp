@@ -55,8 +55,13 @@ HomePage::HomePage(const UiContext& context, QWidget* parent)
             Q_EMIT needChosen(*need);
         }
     });
-    connect(m_table, &TableView::idActivated, this,
-            [this](const QString& id) { Q_EMIT clusterChosen(ClusterId{id}); });
+    connect(m_table, &TableView::idActivated, this, [this](const QString& id) {
+        if (m_table->currentIndex().column() == m_model->columnOf(QStringLiteral("certificates"))) {
+            Q_EMIT needChosen({.cluster = ClusterId{id}, .target = QStringLiteral("certificates")});
+        } else {
+            Q_EMIT clusterChosen(ClusterId{id});
+        }
+    });
     connect(m_which, &QComboBox::currentIndexChanged, this, &HomePage::refresh);
     const auto follow = [this] {
         if (isVisible()) {
@@ -141,8 +146,10 @@ void HomePage::showNeeds(const std::vector<service::Need>& needs)
     std::vector<AttentionItem> others;
     for (const service::Need& need : needs) {
         const bool isError = need.severity == Severity::Error;
-        const Glyph glyph = isError ? Glyph::Cross : Glyph::Triangle;
-        const Tone tone = isError ? Tone::Bad : Tone::Warn;
+        const auto [mild, mildTone] = isIssue(need) ? std::pair(Glyph::Triangle, Tone::Warn)
+                                                    : std::pair(Glyph::Ring, Tone::Plain);
+        const Glyph glyph = isError ? Glyph::Cross : mild;
+        const Tone tone = isError ? Tone::Bad : mildTone;
         const QString title = Text::join({need.clusterName, need.title}, ": ").translated();
         // Only a run records when its trouble began. Anything else may have begun unobserved.
         const QString since =
@@ -200,7 +207,9 @@ void HomePage::refresh()
     }
     m_counts->setText(dotted({Text::tr("%n clusters", "%n cluster", rows.size()).translated(),
                               Text::tr("%n nodes", "%n node", nodes).translated()}));
-    m_banner->setText(homeBanner(m_context.attention.needs(), m_context.clusters, now));
+    auto issues = m_context.attention.needs();
+    std::erase_if(issues, std::not_fn(isIssue));
+    m_banner->setText(homeBanner(issues, m_context.clusters, now));
     const auto outages = service::outagesOf(m_context.timeline.incidents());
     std::vector<service::Need> needs = m_context.attention.needs();
     for (service::Need& need : needs) {

@@ -11,17 +11,20 @@ quorate_library(NAME ui_metering
     MeteringPane.h
     PeakChart.cpp
     PeakChart.h
+    PoolCharts.cpp
     PoolDialog.cpp
     PoolDialog.h
+    PoolTable.cpp
+    PoolTable.h
     SavedReport.cpp
     SessionTable.cpp
     SessionTable.h
     UsageBar.cpp
     UsageBar.h
     UsageCsv.cpp
+    UsageDetails.cpp
+    UsageDetails.h
     UsageTables.cpp
-    UsageTabs.cpp
-    UsageTabs.h
     UsageWords.cpp
     WeekMap.cpp
     WeekMap.h

@@ -24,6 +24,8 @@
 
 #include <algorithm>
 
+#include <numeric>
+
 namespace quorate::ui {
 namespace {
 
@@ -107,8 +109,18 @@ QString previewWords(const ImportController& controller, const TextList& endTime
         parts.append(Text::tr("The preview covers only the first %1 rows")
                          .arg(numberText(metering::Preview::kRowsMax)));
     }
-    parts.append(Text::tr("%n rows can be imported", "%n row can be imported",
-                          reading.rows - reading.unreadable));
+    const auto count = [](const metering::Days& days) {
+        return std::accumulate(
+            days.begin(), days.end(), qint64(0),
+            [](qint64 sum, const auto& day) { return sum + qint64(day.second.size()); });
+    };
+    // The sessions in lmstat output are known only once it has been compared with earlier lists.
+    parts.append(
+        reading.sessions.empty() && !reading.marks.empty()
+            ? Text::tr("%n rows can be imported", "%n row can be imported",
+                       reading.rows - reading.unreadable)
+            : Text::tr("The file has %1")
+                  .arg(report::countsText(count(reading.sessions), count(reading.denials))));
     if (reading.unreadable > 0) {
         parts.append(
             Text::tr("%n rows will be rejected", "%n row will be rejected", reading.unreadable));

@@ -5,7 +5,7 @@
 #include "ui/metering/UsageCsv.h"
 #include "ui/metering/UsageWords.h"
 
-#include <QTimer>
+#include <algorithm>
 
 namespace quorate::ui {
 namespace {
@@ -14,24 +14,6 @@ using report::UsageBoard;
 using report::UsageData;
 using report::UsageDataPtr;
 using store::UsageStore;
-
-/// Loads only the recent days that the curve needs, typically a twelfth of a year.
-[[nodiscard]] Result<UsageBoard>
-readCurve(const QString& place, const report::UsageQuestion& question, const metering::Zone& zone)
-{
-    const auto store = UsageStore::open(place);
-    const auto spans = store ? (*store)->spans() : fail(store.error());
-    if (!spans) {
-        return fail(spans.error());
-    }
-    if (spans->empty()) {
-        return UsageBoard();
-    }
-    auto last = (*store)->load(UsageStore::Kind::Sessions,
-                               spans->back().until - (question.days + 1) * metering::kDayMs);
-    return last ? report::curveOf({.sessions = *std::move(last)}, question, zone)
-                : fail(last.error());
-}
 
 [[nodiscard]] Result<UsageDataPtr> readStore(const QString& place, TimePoint now)
 {
@@ -52,7 +34,8 @@ readCurve(const QString& place, const report::UsageQuestion& question, const met
     }
     const report::Pseudonyms pseudonyms(*key, denials->names());
     return std::make_shared<const UsageData>(UsageData{*std::move(sessions), *std::move(denials),
-                                                       *days, pseudonyms, memory->importZones()});
+                                                       *days, pseudonyms, memory->importZones(),
+                                                       memory->files});
 }
 
 /// The last days of the data are of no interest if they come from a mistyped year.
@@ -143,27 +126,7 @@ void MeteringController::load()
         return;
     }
     setState(State::Loading);
-    if (m_data || m_question.days == 0 || m_question.first.isValid()) {
-        readAll();
-        return;
-    }
-    deliver(m_pool.run<UsageBoard>(
-                [place = m_place, question = m_question, zone = m_zone](const std::stop_token&) {
-                    return readCurve(place, question, zone);
-                },
-                {}),
-            this, [this](Result<UsageBoard> curve) {
-                if (!m_isOutdated && !curve) {
-                    setState(State::Failed, std::move(curve).error());
-                    return;
-                }
-                if (!m_isOutdated && !curve->steps.empty()) {
-                    m_board = *std::move(curve);
-                    Q_EMIT stateChanged();
-                    Q_EMIT boardChanged();
-                }
-                readAll();
-            });
+    readAll();
 }
 
 void MeteringController::readAll()
@@ -246,46 +209,65 @@ void MeteringController::filterBy(int field, const QString& shown)
 void MeteringController::answer()
 {
     m_asked.request_stop();
+    m_poolAsked.request_stop();
     m_asked = {};
+    m_hasBoard = false;
     m_isWhole = false;
-    if (m_data) {
-        compute(false);
+    if (!m_data) {
+        return;
+    }
+    const std::stop_token token = m_asked.get_token();
+    const auto work = [data = m_data, question = fullQuestion(),
+                       zone = m_zone](const std::stop_token& stop) -> Result<UsageBoard> {
+        return stop.stop_requested() ? fail(cancelledError())
+                                     : report::boardOf(*data, question, zone);
+    };
+    deliver(m_pool.run<UsageBoard>(work, token), this, [this, token](Result<UsageBoard> board) {
+        if (token.stop_requested()) {
+            return;
+        }
+        if (!board) {
+            setState(m_state, std::move(board).error());
+            return;
+        }
+        m_board = *std::move(board);
+        Q_EMIT boardChanged(); // which may select another pool
+        m_hasBoard = true;
+        answerPool();
+    });
+}
+
+std::optional<report::PoolUse> MeteringController::shownPool() const
+{
+    const auto& pools = m_board.facts.pools;
+    const auto found = std::ranges::find_if(
+        pools, [this](const report::PoolUse& use) { return use.pool == m_shown; });
+    return found == pools.end() ? std::nullopt : std::optional(*found);
+}
+
+void MeteringController::showPool(const std::optional<QString>& pool)
+{
+    if (std::exchange(m_shown, pool) != pool && m_hasBoard) {
+        answerPool();
     }
 }
 
-/// Computes the curve first, on all cores, then the rest.
-void MeteringController::compute(bool isWhole)
+void MeteringController::answerPool()
 {
-    const std::stop_token token = m_asked.get_token();
-    const auto work = [isWhole, data = m_data, question = fullQuestion(),
-                       zone = m_zone](const std::stop_token& stop) -> Result<UsageBoard> {
-        if (stop.stop_requested()) {
-            return fail(cancelledError());
-        }
-        return (isWhole ? report::boardOf : report::curveOf)(*data, question, zone);
+    m_poolAsked.request_stop();
+    m_poolAsked = {};
+    m_isWhole = false;
+    const std::stop_token token = m_poolAsked.get_token();
+    const auto work = [data = m_data, question = m_question, zone = m_zone,
+                       use = shownPool()](const std::stop_token&) {
+        return report::poolBoardOf(*data, question, zone, use);
     };
-    deliver(m_pool.run<UsageBoard>(work, token), this,
-            [this, token, isWhole](Result<UsageBoard> board) {
-                if (token.stop_requested()) {
-                    return;
-                }
-                if (!board) {
-                    setState(m_state, std::move(board).error());
-                    return;
-                }
-                if (!isWhole) {
-                    board->facts.pools =
-                        std::move(m_board.facts.pools); // keep the pools selectable
-                }
-                m_board = *std::move(board);
-                m_isWhole = isWhole;
-                Q_EMIT boardChanged();
-                if (!isWhole) { // once the curve is painted
-                    QTimer::singleShot(Millis(1), this, [this, token] {
-                        if (!token.stop_requested()) {
-                            compute(true);
-                        }
-                    });
+    deliver(m_pool.run<report::PoolBoard>(work, token), this,
+            [this, token](const Result<report::PoolBoard>& board) {
+                if (!token.stop_requested()) {
+                    m_poolBoard = board.value_or(report::PoolBoard());
+                    m_isWhole = true;
+                    Q_EMIT poolBoardChanged();
                 }
             });
 }
@@ -369,12 +351,14 @@ void MeteringController::exportTo(const QString& path, std::optional<report::Usa
 
 Async<report::Sheet> MeteringController::sheet(report::UsageTable table)
 {
+    report::UsageQuestion question = m_question;
+    question.only = m_poolBoard.selection.only;
     auto made = m_pool.run<report::Sheet>(
-        [table, data = m_data, question = m_question, zone = m_zone](const std::stop_token&) {
+        [table, data = m_data, question, zone = m_zone](const std::stop_token&) {
             return report::sheetOf(*data, question, zone, table);
         },
         {});
-    return andThen(std::move(made), [token = m_asked.get_token()](report::Sheet sheet) {
+    return andThen(std::move(made), [token = m_poolAsked.get_token()](report::Sheet sheet) {
         return token.stop_requested() ? fail(cancelledError())
                                       : Result<report::Sheet>(std::move(sheet));
     });
@@ -383,9 +367,7 @@ Async<report::Sheet> MeteringController::sheet(report::UsageTable table)
 Async<metering::WhatIf> MeteringController::whatIf(int licences, const QString& pool)
 {
     metering::Selection selection = m_board.selection;
-    if (!pool.isEmpty()) {
-        selection.only = {{metering::field::Pool, {pool}}};
-    }
+    selection.only = {{metering::field::Pool, {pool}}};
     return m_pool.run<metering::WhatIf>(
         [licences, data = m_data, selection, zone = m_zone](const std::stop_token&) {
             return report::whatIf({data->sessions, selection, zone, {}}, data->denials,

@@ -27,7 +27,8 @@ public:
     void ask(const report::UsageQuestion& question);
     /// Of periods and of all times that are shown. Until it is set, the zone follows the imports.
     void setZone(const metering::Zone& zone);
-    void filterBy(int field, const QString& shown); ///< a name or its pseudonym; empty: all
+    void showPool(const std::optional<QString>& pool); ///< selects it; nullopt: none
+    void filterBy(int field, const QString& shown);    ///< a name or its pseudonym; empty: all
     /// The defaults for an import, with the column mappings that the store remembers.
     [[nodiscard]] Async<ImportDefaults> importOptions();
     void importFile(const QString& path, const metering::ReadOptions& options);
@@ -41,25 +42,27 @@ public:
     void setKeptDays(int days);                     ///< 0: for ever
     /// Exports one table of the current query as CSV or, without a table, the whole report as PDF.
     void exportTo(const QString& path, std::optional<report::UsageTable> table);
-    /// Computes one table of the current query. Cancelled if the query changes.
+    /// Computes one table for the selected pool. Cancelled if the query or the pool changes.
     [[nodiscard]] Async<report::Sheet> sheet(report::UsageTable table);
-    /// Simulates having this many licences for the current time range and pool. A non-empty `pool`
-    /// overrides the current one.
-    [[nodiscard]] Async<metering::WhatIf> whatIf(int licences, const QString& pool = {});
+    /// Simulates a pool with this many licences, in the current time range.
+    [[nodiscard]] Async<metering::WhatIf> whatIf(int licences, const QString& pool);
 
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
     [[nodiscard]] const report::UsageDataPtr& data() const { return m_data; }
     [[nodiscard]] const report::UsageQuestion& question() const { return m_question; }
     [[nodiscard]] const report::UsageBoard& board() const { return m_board; }
+    [[nodiscard]] const report::PoolBoard& poolBoard() const { return m_poolBoard; }
+    [[nodiscard]] std::optional<report::PoolUse> shownPool() const;
     [[nodiscard]] report::Pseudonyms names() const; ///< how user names are currently shown
     [[nodiscard]] bool hasData() const { return m_data && m_state != State::Empty; }
-    [[nodiscard]] bool isWhole() const { return m_isWhole; } ///< false: only the curve is ready
+    [[nodiscard]] bool isWhole() const { return m_isWhole; } ///< both boards are up to date
     [[nodiscard]] const metering::Zone& zone() const { return m_zone; }
 
 Q_SIGNALS:
     void stateChanged();
     void boardChanged();
+    void poolBoardChanged();
     void imported(const store::ImportedFile& file);
     void importUndone();
     void usageDeleted(const Text& pool);
@@ -74,7 +77,7 @@ private:
     [[nodiscard]] report::UsageQuestion fullQuestion() const; ///< with the unreached clusters
     void readAll();
     void answer();
-    void compute(bool isWhole);
+    void answerPool();
     void setState(State state, std::optional<Error> error = {});
 
     QString m_place;
@@ -90,9 +93,13 @@ private:
     report::UsageQuestion m_question;
     QStringList m_unreached;
     report::UsageBoard m_board;
+    report::PoolBoard m_poolBoard;
+    std::optional<QString> m_shown;
+    bool m_hasBoard = false; ///< for the latest query
     bool m_isWhole = false;
     bool m_isOutdated = false; ///< the store was changed while it was being read
     std::stop_source m_asked;  ///< cancels the latest query
+    std::stop_source m_poolAsked;
 };
 
 } // namespace quorate::ui

@@ -3,33 +3,34 @@
 
 #include "core/base/VisibleText.h"
 #include "core/service/UsageRecorder.h"
-#include "ui/cluster/ScopeLabel.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/cluster/TaskBar.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
+#include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
+#include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/metering/ImportDialog.h"
-#include "ui/metering/PeakChart.h"
+#include "ui/metering/PoolCharts.h"
+#include "ui/metering/PoolTable.h"
 #include "ui/metering/UsageBar.h"
-#include "ui/metering/UsageTabs.h"
+#include "ui/metering/UsageDetails.h"
 #include "ui/metering/UsageWords.h"
-#include "ui/metering/WeekMap.h"
 
 #include <QFileInfo>
+#include <QMenu>
+#include <QPushButton>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace quorate::ui {
 namespace {
 
-Async<std::vector<platform::LiveSession>> readLive(service::ClusterService& cluster)
-{
-    return platform::askOffered<platform::Metering>(
-        cluster.platform(), [](platform::Metering& of) { return of.sessionsNow({}); });
-}
+constexpr Millis kSuccessShown = Seconds(15);
 
 } // namespace
 
@@ -38,50 +39,46 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
     , m_context(context)
     , m_controller(new MeteringController(usagePlace(context), metering::Zone::system(),
                                           context.clock, this))
-    , m_live(*this, context.clock, readLive, [this] { showLive(); })
 {
     const Theme& theme = context.theme;
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(theme.px(20), theme.px(16), theme.px(20), theme.px(16));
-    column->setSpacing(theme.px(14));
-    m_scope = new ScopeLabel(m_context, this);
-    column->addWidget(m_scope);
-    column->addWidget(makeBar());
-    m_imported = new NoticeBar(theme, this);
-    m_imported->setObjectName(QStringLiteral("importResult"));
-    column->addWidget(m_imported);
-    m_outcome = new NoticeBar(theme, this);
-    m_outcome->setObjectName(QStringLiteral("meteringNotice"));
-    column->addWidget(m_outcome);
-    m_unrecorded = new NoticeBar(theme, this);
-    m_unrecorded->setObjectName(QStringLiteral("unrecordedNotice"));
-    column->addWidget(m_unrecorded);
-    m_pages = new PageStack(this);
-    m_empty = new EmptyState(theme, m_pages);
-    auto* board = new QWidget(m_pages);
-    auto* rows = new QVBoxLayout(board);
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->setSpacing(theme.px(14));
-    m_headline = new NoticeBar(theme, board);
-    m_headline->setObjectName(QStringLiteral("usageHeadline"));
-    rows->addWidget(m_headline);
-    const auto addNote = [&](const QString& name) {
-        auto* note = new TextLabel(theme, TextStyle::Body, {}, board, Tone::Muted);
-        note->setObjectName(name);
-        note->setWordWrap(true);
-        note->hide();
-        rows->addWidget(note);
-        return note;
+    const auto columnIn = [&theme](QWidget* owner, int down, int spacing) {
+        auto* column = new QVBoxLayout(owner);
+        column->setContentsMargins(theme.px(20), theme.px(down), theme.px(20), theme.px(down));
+        column->setSpacing(theme.px(spacing));
+        return column;
     };
-    m_deleted = addNote(QStringLiteral("deletedUsage"));
-    m_otherZones = addNote(QStringLiteral("otherZones"));
-    rows->addWidget(makeCharts(), 3);
-    rows->addWidget(makeTables(), 2);
+    auto* head = new Surface(theme, Surface::Ground::Panel, Qt::BottomEdge, this);
+    columnIn(head, 12, 8)->addWidget(new TextLabel(theme, TextStyle::Title, tr("Metering"), head));
+    m_headline = new HeadlineBar(theme, "usageHeadline", head);
+    head->layout()->addWidget(m_headline);
+    auto* page = new QWidget(this);
+    QVBoxLayout* column = columnIn(page, 16, 12);
+    column->addWidget(makeBar());
+    m_pages = new PageStack(page);
+    m_empty = new EmptyState(theme, m_pages);
     m_pages->addWidget(m_empty);
-    m_pages->addWidget(board);
+    m_pages->addWidget(makeBoard());
     column->addWidget(m_pages, 1);
-    column->addWidget(new TaskBar(m_context, "metering", this));
-    connect(m_empty, &EmptyState::actionChosen, this, &MeteringPane::fillEmpty);
+    auto* outer = new QVBoxLayout(this);
+    outer->setContentsMargins(0, 0, 0, 0);
+    outer->setSpacing(0);
+    outer->addWidget(head);
+    outer->addWidget(new PageScroll(page, this), 1);
+    // Notices are at the bottom, so that they move nothing when they come and go.
+    auto* notices = new QWidget(this);
+    m_outcome = new NoticeBar(theme, notices);
+    m_outcome->setObjectName(QStringLiteral("meteringNotice"));
+    m_unrecorded = new NoticeBar(theme, notices);
+    m_unrecorded->setObjectName(QStringLiteral("unrecordedNotice"));
+    columnIn(notices, 4, 4)->addWidget(m_outcome);
+    notices->layout()->addWidget(m_unrecorded);
+    outer->addWidget(notices);
+    m_outcomeEnds.setSingleShot(true);
+    connect(&m_outcomeEnds, &QTimer::timeout, this, [this] { tell(Glyph::None, Tone::Plain, {}); });
+    connect(m_empty, &EmptyState::actionChosen, this, [this] {
+        tell(Glyph::None, Tone::Plain, {});
+        m_controller->load();
+    });
     connect(m_controller, &MeteringController::stateChanged, this, &MeteringPane::showState);
     connect(m_controller, &MeteringController::boardChanged, this, &MeteringPane::showBoard);
     connect(m_controller, &MeteringController::imported, this, &MeteringPane::showImported);
@@ -89,12 +86,11 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
         startAfresh(tr("The import was undone."));
         m_rejectedRows = m_rejectedBefore;
     });
-    connect(m_controller, &MeteringController::usageDeleted, this, &MeteringPane::showDeleted);
-    connect(m_imported, &NoticeBar::actionChosen, this, [this] {
-        m_imported->hide();
-        m_controller->undoImport();
+    connect(m_controller, &MeteringController::usageDeleted, this, [this](const Text& pool) {
+        const Text done = Text::sentences({Text::tr("The usage of \"%1\" was deleted").arg(pool)});
+        tell(Glyph::Check, Tone::Ok, visibleText(done.translated()));
     });
-    connect(m_headline, &NoticeBar::actionChosen, this, &MeteringPane::showRejected);
+    connect(m_outcome, &NoticeBar::actionChosen, m_controller, &MeteringController::undoImport);
     followRecorder();
     showState();
 }
@@ -107,14 +103,15 @@ QWidget* MeteringPane::makeBar()
     connect(m_controller, &MeteringController::workEnded, this,
             [this](const QString& outcome, const std::optional<Error>& error) {
                 if (error) {
+                    m_outcomeEnds.stop();
                     showImportError(*m_outcome, *error);
                 } else {
-                    m_outcome->setNotice(Glyph::Check, Tone::Ok, outcome);
+                    tell(Glyph::Check, Tone::Ok, outcome);
                 }
             });
-    connect(bar, &UsageBar::answered, this, [this](const QString& sentence) {
-        m_outcome->setNotice(Glyph::Ring, Tone::Plain, sentence);
-    });
+    connect(bar, &UsageBar::answered, this,
+            [this](const QString& sentence) { tell(Glyph::Ring, Tone::Plain, sentence); });
+    connect(&bar->more(), &QMenu::aboutToShow, this, [this, bar] { completeMenu(bar->more()); });
     return bar;
 }
 
@@ -123,62 +120,106 @@ void MeteringPane::startAfresh(const QString& notice)
     if (m_context.usage != nullptr) {
         m_context.usage->setPlace(usagePlace(m_context));
     }
-    m_outcome->setNotice(Glyph::Check, Tone::Ok, notice);
-    m_imported->hide();
+    tell(Glyph::Check, Tone::Ok, notice);
     m_rejectedRows.clear();
 }
 
-QWidget* MeteringPane::makeCharts()
+/// Adds the actions of the selected pool and the last import, and the tasks of each cluster.
+void MeteringPane::completeMenu(QMenu& more)
 {
-    const Theme& theme = m_context.theme;
-    auto* charts = new AdaptiveRow(theme, 600, this);
-    m_chartCard = new Card(theme, stepWords(6), charts);
-    m_chart = new PeakChart(theme, m_controller->zone(), m_chartCard);
-    m_chartCard->add(m_chart, 1);
-    charts->add(m_chartCard, 13);
-    auto* week = new Card(theme, tr("Usage by day and hour"), charts);
-    m_week = new WeekMap(theme, week);
-    m_busiest = new TextLabel(theme, TextStyle::Body, {}, week, Tone::Muted);
-    m_busiest->setWordWrap(true);
-    week->add(m_week, 1);
-    week->add(m_busiest);
-    charts->add(week, 7);
-    return charts;
+    qDeleteAll(std::exchange(m_passing, {}));
+    m_passing << more.addSeparator();
+    more.addActions(m_pools->actions());
+    m_passing << more.addAction(tr("Undo import"), m_controller, &MeteringController::undoImport);
+    m_passing.last()->setObjectName(QStringLiteral("undoImportAction"));
+    m_passing.last()->setEnabled(m_controller->canUndoImport());
+    for (const ClusterId& id : m_context.clusters.clusters()) {
+        service::ClusterService* of = m_context.clusters.service(id);
+        if (of == nullptr || !of->platform().definition()) {
+            continue;
+        }
+        for (const systems::Task& task : service::tasksOf(*of, m_context.upgrades)) {
+            if (task.page != u"metering" || !task.hasMethod()) {
+                continue;
+            }
+            const QString name = clusterName(m_context.clusters, of->status()->identity);
+            m_passing << more.addAction(captionOf(dotted({name, task.title.translated()})) + u'…',
+                                        this, [this, id, link = taskLink(task.id, {})] {
+                                            Q_EMIT linkChosen(QLatin1String("cluster:") + id.value);
+                                            Q_EMIT linkChosen(link);
+                                        });
+            m_passing.last()->setObjectName(QLatin1String("task-") + task.id);
+        }
+    }
 }
 
-QWidget* MeteringPane::makeTables()
+void MeteringPane::tell(Glyph glyph, Tone tone, const QString& text, const QString& action)
 {
-    auto* card = new Card(m_context.theme, {}, this, Card::Padding::Flush);
-    m_tabs = new UsageTabs(m_context, *m_controller, card);
-    connect(m_tabs, &UsageTabs::tabChanged, this, &MeteringPane::showScope);
-    card->add(m_tabs, 1);
+    m_outcome->setNotice(glyph, tone, text, action);
+    tone == Tone::Ok ? m_outcomeEnds.start(kSuccessShown) : m_outcomeEnds.stop();
+}
+
+QWidget* MeteringPane::makeBoard()
+{
+    const Theme& theme = m_context.theme;
+    auto* board = new QWidget(m_pages);
+    auto* column = new QVBoxLayout(board);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(theme.px(12));
+    auto* card = new Card(theme, {}, board, Card::Padding::Flush);
+    m_pools = new PoolTable(m_context, *m_controller, card);
+    card->add(m_pools);
+    column->addWidget(card);
+    m_notes = new TextLabel(theme, TextStyle::Body, {}, board, Tone::Muted);
+    m_notes->setObjectName(QStringLiteral("usageNotes"));
+    m_notes->setWordWrap(true);
+    column->addWidget(m_notes);
+    column->addWidget(makePoolCharts(theme, *m_controller, board), 1);
+    column->addWidget(makeFolds());
+    return board;
+}
+
+QWidget* MeteringPane::makeFolds()
+{
+    const Theme& theme = m_context.theme;
+    auto* card = new Card(theme, {}, this);
+    card->content()->setSpacing(0);
+    const auto fold = [&](const char* name, QWidget* content) {
+        return addFold(theme, *card->content(), m_context.settings, name, {}, content);
+    };
+    m_refusals = makeRefusalTableModel(m_controller->zone(), this);
+    auto* denials = makeUsageView(m_context, "refusalTable", tr("Denials"), m_refusals, card);
+    denials->setEmptyText(
+        tr("No denials were recorded."),
+        tr("Denials come from clusters, licence logs and tables with a reason column."));
+    m_denialsFold = fold("denialsFold", denials);
+    m_details = new UsageDetails(m_context, *m_controller, card);
+    m_sessionsFold = fold("sessionsFold", m_details);
+    m_findings = new TextLabel(theme, TextStyle::Body, {}, card);
+    m_findings->setObjectName(QStringLiteral("usageFindings"));
+    m_findings->setWordWrap(true);
+    m_findingsFold = fold("findingsFold", m_findings);
+    m_rejected = new QPushButton(tr("Show rejected rows"), card);
+    m_rejected->setObjectName(QStringLiteral("rejectedRowsButton"));
+    m_rejected->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    m_findingsFold->add(m_rejected);
+    connect(m_rejected, &QPushButton::clicked, this, &MeteringPane::showRejected);
+    connect(m_controller, &MeteringController::poolBoardChanged, this, [this] {
+        const auto use = m_controller->shownPool();
+        m_sessionsFold->setTitle(
+            dotted({report::countsText(m_controller->poolBoard().sessions, 0).translated(),
+                    use ? use->title().translated() : tr("All pools")}));
+    });
     return card;
 }
 
-void MeteringPane::focusFilter() { m_tabs->focusFilter(); }
-
-void MeteringPane::onOtherCluster()
+void MeteringPane::focusFilter()
 {
-    m_live.forget();
-    showLive();
+    m_sessionsFold->open();
+    m_details->focusFilter();
 }
 
-void MeteringPane::showLive()
-{
-    m_tabs->setLive(m_live.value());
-    showScope();
-}
-
-/// Only the live sessions are specific to the selected cluster.
-void MeteringPane::showScope()
-{
-    if (!m_tabs->showsLive() || cluster() == nullptr) {
-        m_scope->narrowTo(nullptr);
-        return;
-    }
-    m_scope->setText(tr("All clusters (In use now: %1 only)")
-                         .arg(clusterName(m_context.clusters, cluster()->status()->identity)));
-}
+void MeteringPane::showPoolOf(const ClusterId& cluster) { m_pools->selectPoolOf(cluster); }
 
 void MeteringPane::followRecorder()
 {
@@ -221,7 +262,7 @@ void MeteringPane::noteUnreached()
 
 void MeteringPane::refresh()
 {
-    m_live.keepUp(cluster());
+    m_details->pollLive();
     if (isVisible() && !std::exchange(m_isLoaded, true)) {
         m_controller->load();
     }
@@ -232,64 +273,74 @@ void MeteringPane::showState()
     using State = MeteringController::State;
     const State state = m_controller->state();
     const bool hasData = m_controller->hasData();
-    const bool hasCurve = state == State::Loading && !m_controller->board().steps.empty();
-    m_pages->setCurrentIndex(hasData || hasCurve ? 1 : 0);
-    m_tabs->setVisible(hasData);
     if (!hasData) {
-        m_headline->setNotice(Glyph::Ring, Tone::Unknown, tr("Loading usage data…"));
+        m_pages->setCurrentWidget(m_empty);
+        m_headline->setContent({});
     }
     if (state == State::Failed) {
         m_empty->setText(tr("The usage data could not be loaded."), {}, tr("Retry"));
-    } else if (state == State::Loading) {
+    } else if (state == State::Loading || hasData) {
         m_empty->setText(tr("Loading usage data…"), {});
     } else {
         m_empty->setText(tr("There is no usage data yet."),
-                         tr("Import a CSV, TSV or Excel file, a FlexNet log or lmstat output."),
-                         tr("Import…"));
+                         tr("Import a CSV, TSV or Excel file, a FlexNet log or lmstat output."));
     }
     if (const auto& error = m_controller->error()) {
+        m_outcomeEnds.stop();
         m_outcome->setError(*error);
-    }
-}
-
-void MeteringPane::fillEmpty()
-{
-    if (m_controller->state() == MeteringController::State::Failed) {
-        m_outcome->setNotice(Glyph::None, Tone::Plain, {});
-        m_controller->load();
-    } else {
-        askImport();
     }
 }
 
 void MeteringPane::showBoard()
 {
-    const report::UsageBoard& board = m_controller->board();
-    const std::size_t pools = board.facts.verdict.pools.size();
-    m_chart->setSteps(board.steps, board.facts.available);
-    m_chartCard->setTitle(dotted(
-        {stepWords(board.stepHours), pools > 1 ? tr("Total of %1 pools").arg(pools) : QString()}));
-    if (!m_controller->isWhole()) {
+    if (!m_controller->hasData()) {
         return;
     }
-    const report::UsageFacts& facts = board.facts;
-    const UsageHeadline headline = headlineOf(board, m_controller->zone());
-    m_headline->setNotice(headline.glyph, headline.tone, headline.text,
-                          m_rejectedRows.empty() ? QString() : tr("Show rejected rows"));
-    m_deleted->setText(deletedWords(facts.deleted, m_controller->zone()));
-    m_deleted->setVisible(facts.deleted.until != 0);
-    const QStringList zones =
-        store::zonesUnlike(m_controller->data()->zones, m_controller->zone(), facts.hourly.bounds);
-    m_otherZones->setText(
-        tr("Days and times are shown in %1, but usage was imported in %2. Daily and monthly peaks "
-           "depend on the time zone, which you can change above.")
-            .arg(m_controller->zone().name(), Text::list(zones).translated()));
-    m_otherZones->setVisible(!zones.isEmpty());
-    m_chartCard->setCaption(dotted(
-        {facts.sessions == 1 ? tr("1 session") : tr("%1 sessions").arg(numberText(facts.sessions)),
-         facts.available > 0 ? tr("limit %1").arg(numberText(facts.available)) : QString()}));
-    m_week->setWeek(facts.week, facts.available > 0 ? facts.available : double(facts.peak));
-    m_busiest->setText(m_week->busiestText());
+    const report::UsageBoard& board = m_controller->board();
+    const report::UsageVerdict& verdict = board.facts.verdict;
+    m_pages->setCurrentIndex(1);
+    m_headline->setContent(headlineOf(verdict));
+    m_refusals->setRows(refusalRows(board));
+    const auto denials = qint64(board.refusals.size());
+    m_denialsFold->setTitle(
+        board.refusals.size() == report::kRefusalsMax
+            ? tr("The latest %1 denials (the CSV export has all)").arg(numberText(denials))
+            : Text::tr("%n denials", "%n denial", denials).translated());
+    m_findings->setText(findingsOf(verdict));
+    m_findingsFold->setTitle(verdict.coverage.isIncomplete ? tr("Details: the data is incomplete")
+                                                           : tr("Details"));
+    m_findingsFold->setVisible(!verdict.findings.isEmpty());
+    m_rejected->setVisible(!m_rejectedRows.empty());
+    showNotes();
+}
+
+void MeteringPane::showNotes()
+{
+    const report::UsageFacts& facts = m_controller->board().facts;
+    const metering::Zone& zone = m_controller->zone();
+    QStringList notes{report::deletedText(facts.deleted, zone).translated()};
+    if (const QStringList zones =
+            store::zonesUnlike(m_controller->data()->zones, zone, facts.hours);
+        !zones.isEmpty()) {
+        notes << tr("Days and times are shown in %1, but usage was imported in %2. Daily and "
+                    "monthly peaks depend on the time zone, which you can change under More.")
+                     .arg(zone.name(), Text::list(zones).translated());
+    }
+    QStringList practising;
+    for (const ClusterId& id : m_context.clusters.clusters()) {
+        service::ClusterService* of = m_context.clusters.service(id);
+        if (of != nullptr && of->status()->practice
+            && of->platform().offered<platform::Metering>()) {
+            practising << id.value;
+        }
+    }
+    if (!practising.isEmpty() && std::ranges::none_of(facts.pools, [&](const report::PoolUse& use) {
+            return practising.contains(metering::PoolKey::from(use.pool).cluster);
+        })) {
+        notes << report::practiceLeftOutText().translated();
+    }
+    m_notes->setText(sentences(notes));
+    m_notes->setVisible(!m_notes->text().isEmpty());
 }
 
 void MeteringPane::askImport()
@@ -310,6 +361,7 @@ void MeteringPane::previewImport(const QString& path)
     deliver(
         m_controller->importOptions(), this, [this, path](const Result<ImportDefaults>& defaults) {
             if (!defaults) {
+                m_outcomeEnds.stop();
                 m_outcome->setError(defaults.error());
                 return;
             }
@@ -318,8 +370,7 @@ void MeteringPane::previewImport(const QString& path)
                     [this, path, dialog](const metering::ReadOptions& options) {
                         m_previewedNotes = dialog->controller().preview()->reading.notes;
                         m_replacedPath = options.removesOldRows ? options.earlierPath : QString();
-                        m_imported->hide();
-                        m_outcome->setNotice(Glyph::Ring, Tone::Unknown, tr("Importing…"));
+                        tell(Glyph::Ring, Tone::Unknown, tr("Importing…"));
                         m_controller->importFile(path, options);
                     });
             dialog->open();
@@ -332,10 +383,9 @@ void MeteringPane::showImported(const store::ImportedFile& file)
     const bool isWhole = file.outcome == store::ImportedFile::Outcome::Complete
                          && file.added.old.pools.isEmpty() && !file.mayCountTwice
                          && !file.hasDoubtfulTimes;
-    m_outcome->setNotice(Glyph::None, Tone::Plain, {});
-    m_imported->setNotice(isWhole ? Glyph::Check : Glyph::Triangle, isWhole ? Tone::Ok : Tone::Warn,
-                          importWords(file, std::exchange(m_previewedNotes, {})),
-                          m_controller->canUndoImport() ? tr("Undo import") : QString());
+    tell(isWhole ? Glyph::Check : Glyph::Triangle, isWhole ? Tone::Ok : Tone::Warn,
+         importWords(file, std::exchange(m_previewedNotes, {})),
+         m_controller->canUndoImport() ? tr("Undo import") : QString());
     m_rejectedBefore = m_rejectedRows;
     m_rejectedRows.erase(reading.source);
     m_rejectedRows.erase(m_replacedPath);
@@ -344,14 +394,6 @@ void MeteringPane::showImported(const store::ImportedFile& file)
     }
 }
 
-void MeteringPane::showDeleted(const Text& pool)
-{
-    m_imported->hide();
-    m_outcome->setNotice(
-        Glyph::Check, Tone::Ok,
-        visibleText(
-            Text::sentences({Text::tr("The usage of \"%1\" was deleted").arg(pool)}).translated()));
-}
 void MeteringPane::showRejected()
 {
     DialogTable table{.head = {tr("File"), tr("Line"), tr("Reason")}};

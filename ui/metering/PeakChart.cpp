@@ -7,6 +7,7 @@
 #include <QDateTime>
 #include <QGraphicsLayout>
 #include <QHelpEvent>
+#include <QPainter>
 #include <QToolTip>
 #include <QtCharts/QAreaSeries>
 #include <QtCharts/QCategoryAxis>
@@ -19,15 +20,15 @@
 namespace quorate::ui {
 namespace {
 
-constexpr std::size_t kTimeLabelsMax = 6;
+constexpr std::size_t kTimeLabelsMax = 7;
 constexpr qint64 kHourLabelsUpTo = 3 * metering::kDayMs;
 constexpr qint64 kDayLabelsUpTo = 120 * metering::kDayMs;
-constexpr double kHeadroom = 1.08; ///< above the highest value, so its line is not clipped
+constexpr double kHeadroom = 1.18; ///< above the highest value, for its label
 
 /// A readable tick interval for the value axis: 1, 2 or 5 times a power of ten.
 double tickFor(double most)
 {
-    const double rough = std::max(most / 3, 1.0);
+    const double rough = std::max(most / 4, 1.0);
     const double power = std::pow(10, std::floor(std::log10(rough)));
     for (const double times : {1.0, 2.0, 5.0}) {
         if (rough <= times * power) {
@@ -64,8 +65,8 @@ PeakChart::PeakChart(const Theme& theme, const metering::Zone& zone, QWidget* pa
     styleAxes();
 }
 
-QSize PeakChart::sizeHint() const { return {m_theme.px(320), m_theme.px(145)}; }
-QSize PeakChart::minimumSizeHint() const { return {m_theme.px(240), m_theme.px(110)}; }
+QSize PeakChart::sizeHint() const { return {m_theme.px(320), m_theme.px(190)}; }
+QSize PeakChart::minimumSizeHint() const { return {m_theme.px(240), m_theme.px(150)}; }
 
 void PeakChart::styleAxes()
 {
@@ -82,52 +83,38 @@ void PeakChart::styleAxes()
     setBackgroundBrush(m_theme.tokens().panel);
 }
 
-void PeakChart::setSteps(const std::vector<report::UsageStep>& steps, int available)
+void PeakChart::setBars(std::vector<Bar> bars)
 {
-    if (steps != m_steps || available != m_available || m_zone.name() != m_drawnZone) {
-        m_drawnZone = m_zone.name();
-        m_steps = steps;
-        m_available = available;
-        draw();
-    }
+    m_bars = std::move(bars);
+    draw();
 }
 
-void PeakChart::addLine(const QList<QPointF>& points, const QPen& pen)
+void PeakChart::addSeries(QAbstractSeries* series)
 {
-    auto* series = new QLineSeries(chart());
-
-    series->setPen(pen);
     chart()->addSeries(series);
     series->attachAxis(m_times);
     series->attachAxis(m_counts);
-    series->replace(points); // last, or each call above would lay the points out again
 }
 
-/// Draws one contiguous range of steps.
-void PeakChart::drawRun(std::size_t first, std::size_t last)
+/// All bars of one colour are one area, since a bar series has no time axis.
+void PeakChart::addBars(const std::function<double(const Bar&)>& heightOf, const QColor& colour)
 {
+    constexpr double kSpacing = 0.14; // on each side, relative to the bar
     QList<QPointF> points;
-    for (std::size_t at = first; at < last; ++at) {
-        points << QPointF(double(m_steps[at].from), m_steps[at].peak)
-               << QPointF(double(m_steps[at].until), m_steps[at].peak);
+    for (const Bar& bar : m_bars) {
+        const double space = bar.peak < 0 ? 0 : double(bar.until - bar.from) * kSpacing;
+        const double left = double(bar.from) + space;
+        const double right = double(bar.until) - space;
+        points << QPointF(left, 0) << QPointF(left, heightOf(bar)) << QPointF(right, heightOf(bar))
+               << QPointF(right, 0);
     }
-    auto* upper = new QLineSeries(this);
-    auto* lower = new QLineSeries(this);
-    auto* area = new QAreaSeries(upper, lower);
-    upper->setParent(area); // an area does not own its boundary series
-    lower->setParent(area);
-    QColor fill = m_theme.color(Tone::Accent);
-    fill.setAlphaF(0.12F);
-    area->setBrush(fill);
+    auto* outline = new QLineSeries(this);
+    auto* area = new QAreaSeries(outline);
+    outline->setParent(area); // an area does not own its boundary series
+    area->setBrush(colour);
     area->setPen(Qt::NoPen);
-    chart()->addSeries(area);
-    area->attachAxis(m_times);
-    area->attachAxis(m_counts);
-    lower->replace({QPointF(points.front().x(), 0), QPointF(points.back().x(), 0)});
-    upper->replace(points);
-
-    addLine(points,
-            QPen(m_theme.color(Tone::Accent), 1, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
+    addSeries(area);
+    outline->replace(points); // last, or each call above would lay the points out again
 }
 
 /// Labels whole hours, days or months of the zone. A QDateTimeAxis knows only this computer's.
@@ -156,74 +143,100 @@ void PeakChart::draw()
     chart()->removeAllSeries();
     styleAxes();
     setAccessibleDescription(textAlternative());
-    if (m_steps.empty()) {
+    if (m_bars.empty()) {
         return;
     }
-    const double most =
-        std::max({m_available, 1, std::ranges::max(m_steps, {}, &report::UsageStep::peak).peak});
-    const qint64 from = m_steps.front().from;
-    const qint64 until = m_steps.back().until;
+    const double most = std::max({1, std::ranges::max(m_bars, {}, &Bar::licences).licences,
+                                  std::ranges::max(m_bars, {}, &Bar::peak).peak});
+    const qint64 from = m_bars.front().from;
+    const qint64 until = m_bars.back().until;
     labelTimes(from, until);
     m_counts->setTickInterval(
         std::max(m_counts->tickInterval(), tickFor(most))); // few ticks meanwhile
     m_counts->setRange(0, most * kHeadroom);
     m_counts->setTickInterval(tickFor(most));
 
-    for (std::size_t first = 0; first < m_steps.size();) {
-        std::size_t last = first;
-        while (last < m_steps.size() && m_steps[last].peak >= 0) {
-
-            ++last;
+    const auto isOut = [](const Bar& bar) { return bar.severity == report::Severity::Critical; };
+    QColor usual = m_theme.color(Tone::Accent);
+    usual.setAlphaF(0.65F);
+    addBars([most](const Bar& bar) { return bar.peak < 0 ? most : 0; },
+            m_theme.tokens().unknownBack);
+    addBars([&](const Bar& bar) { return isOut(bar) ? 0 : std::max(bar.peak, 0); }, usual);
+    addBars([&](const Bar& bar) { return isOut(bar) ? bar.peak : 0; }, m_theme.color(Tone::Bad));
+    QList<QPointF> points;
+    for (const Bar& bar : m_bars) {
+        if (bar.licences > 0) {
+            points << QPointF(double(bar.from), bar.licences)
+                   << QPointF(double(bar.until), bar.licences);
         }
-        if (last > first) {
-            drawRun(first, last);
-        }
-        first = last + 1;
     }
-    if (m_available > 0) {
-        QPen limit(m_theme.color(Tone::Bad), 1);
-        limit.setDashPattern({4, 3});
-        addLine({QPointF(double(from), m_available), QPointF(double(until), m_available)}, limit);
+    auto* limit = new QLineSeries(chart());
+    limit->setPen(QPen(m_theme.color(Tone::Bad), 1, Qt::DashLine));
+    addSeries(limit);
+    limit->replace(points);
+}
+
+void PeakChart::drawForeground(QPainter* painter, const QRectF& /*rect*/)
+{
+    if (chart()->series().isEmpty()) {
+        return;
+    }
+    painter->setFont(m_theme.font(TextStyle::CaptionStrong));
+    const auto label = [&](const Bar& bar, int value, const QString& text, Tone tone) {
+        const QRectF plot = chart()->plotArea();
+        const QPointF at =
+            chart()->mapToPosition({double(bar.from + bar.until) / 2, double(value)});
+        const double wide = painter->fontMetrics().horizontalAdvance(text);
+        const double left = std::max(plot.left(), std::min(at.x() - wide / 2, plot.right() - wide));
+        painter->setPen(m_theme.color(tone));
+        painter->drawText(QPointF(left, at.y() - m_theme.px(4)), text);
+    };
+    const auto highest = std::ranges::max_element(m_bars, {}, &Bar::peak);
+    if (highest->peak > 0) {
+        label(*highest, highest->peak, tr("Peak %1").arg(numberText(highest->peak)), Tone::Plain);
+    }
+    const bool isPeakEarly = highest - m_bars.begin() < std::ssize(m_bars) / 3;
+    if (const Bar& end = isPeakEarly ? m_bars.back() : m_bars.front(); end.licences > 0) {
+        label(end, std::max(end.licences, end.peak), tr("Limit %1").arg(numberText(end.licences)),
+              Tone::Bad);
     }
 }
 
-QString PeakChart::stepText(const report::UsageStep& step) const
+QString PeakChart::stepText(const Bar& step) const
 {
     const QString from = timeIn(step.from, m_zone);
     return step.peak < 0
                ? tr("%1: no data").arg(from)
-               : tr("%1 to %2: %3")
-                     .arg(from, timeIn(step.until, m_zone).section(u' ', 1), numberText(step.peak));
+               : tr("%1 to %2: %3").arg(from, timeIn(step.until, m_zone), numberText(step.peak));
 }
 
 QString PeakChart::textAlternative() const
 {
-    const auto known = [](const report::UsageStep& step) { return step.peak >= 0; };
-    const auto highest = std::ranges::max_element(m_steps, {}, &report::UsageStep::peak);
-    if (std::ranges::none_of(m_steps, known)) {
+    const auto known = [](const Bar& step) { return step.peak >= 0; };
+    const auto highest = std::ranges::max_element(m_bars, {}, &Bar::peak);
+    if (std::ranges::none_of(m_bars, known)) {
         return tr("There is no data for this period.");
     }
     QStringList parts{
         tr("From %1 to %2.")
-            .arg(timeIn(m_steps.front().from, m_zone), timeIn(m_steps.back().until, m_zone)),
+            .arg(timeIn(m_bars.front().from, m_zone), timeIn(m_bars.back().until, m_zone)),
         tr("Highest peak: %1.").arg(stepText(*highest))};
-    if (m_available > 0) {
-        const auto full = std::ranges::count_if(
-            m_steps, [this](const report::UsageStep& step) { return step.peak >= m_available; });
+    if (const int limit = m_bars.back().licences; limit > 0) {
+        const auto full = std::ranges::count(m_bars, report::Severity::Critical, &Bar::severity);
         parts.append(tr("Intervals at or above the limit of %1: %2 of %3.")
-                         .arg(m_available)
+                         .arg(limit)
                          .arg(full)
-                         .arg(m_steps.size()));
+                         .arg(m_bars.size()));
     }
-    for (std::size_t at = 0; at < m_steps.size(); ++at) {
-        if (!known(m_steps[at]) && (at == 0 || known(m_steps[at - 1]))) {
+    for (std::size_t at = 0; at < m_bars.size(); ++at) {
+        if (!known(m_bars[at]) && (at == 0 || known(m_bars[at - 1]))) {
             std::size_t end = at;
-            while (end + 1 < m_steps.size() && !known(m_steps[end + 1])) {
+            while (end + 1 < m_bars.size() && !known(m_bars[end + 1])) {
                 ++end;
             }
             parts.append(
                 tr("No data from %1 to %2.")
-                    .arg(timeIn(m_steps[at].from, m_zone), timeIn(m_steps[end].until, m_zone)));
+                    .arg(timeIn(m_bars[at].from, m_zone), timeIn(m_bars[end].until, m_zone)));
         }
     }
     return parts.join(QLatin1Char(' '));
@@ -231,14 +244,14 @@ QString PeakChart::textAlternative() const
 
 bool PeakChart::viewportEvent(QEvent* event)
 {
-    if (event->type() == QEvent::ToolTip && !m_steps.empty() && !chart()->series().isEmpty()) {
+    if (event->type() == QEvent::ToolTip && !m_bars.empty() && !chart()->series().isEmpty()) {
         const auto* help = static_cast<QHelpEvent*>(event);
         const double time =
             chart()->mapToValue(mapToScene(help->pos()), chart()->series().back()).x();
-        const auto found = std::ranges::find_if(m_steps, [time](const report::UsageStep& step) {
+        const auto found = std::ranges::find_if(m_bars, [time](const Bar& step) {
             return time >= double(step.from) && time < double(step.until);
         });
-        if (found != m_steps.end()) {
+        if (found != m_bars.end()) {
             QToolTip::showText(help->globalPos(), stepText(*found), this);
             return true;
         }

@@ -12,15 +12,16 @@ class QValueAxis;
 
 namespace quorate::ui {
 
-/// A step chart of peak usage over time, with the licence count as a dashed line. Periods without
-/// data are gaps, not zero.
+/// One pool's peaks as bars, red where it ran out, with its limit as a dashed line. Periods without
+/// data are shaded, not zero.
 class PeakChart final : public QChartView {
     Q_OBJECT
 
 public:
     /// `zone` must outlive the chart.
     PeakChart(const Theme& theme, const metering::Zone& zone, QWidget* parent = nullptr);
-    void setSteps(const std::vector<report::UsageStep>& steps, int available);
+    using Bar = report::UsageChart::Bar;
+    void setBars(std::vector<Bar> bars);
     /// "Peaks between 12 and 99; the highest on …; no data from … to …"
     [[nodiscard]] QString textAlternative() const;
     [[nodiscard]] QSize sizeHint() const override;
@@ -28,20 +29,19 @@ public:
 
 protected:
     bool viewportEvent(QEvent* event) override;
+    void drawForeground(QPainter* painter, const QRectF& rect) override; ///< the limit and the peak
 
 private:
     void draw();
-    void drawRun(std::size_t first, std::size_t last);
-    void addLine(const QList<QPointF>& points, const QPen& pen);
+    void addBars(const std::function<double(const Bar&)>& heightOf, const QColor& colour);
+    void addSeries(QAbstractSeries* series);
     void styleAxes();
     void labelTimes(qint64 from, qint64 until);
-    [[nodiscard]] QString stepText(const report::UsageStep& step) const;
+    [[nodiscard]] QString stepText(const Bar& step) const;
 
     const Theme& m_theme;
     const metering::Zone& m_zone;
-    QString m_drawnZone;
-    std::vector<report::UsageStep> m_steps;
-    int m_available = 0;
+    std::vector<Bar> m_bars;
     QCategoryAxis* m_times = nullptr;
     QValueAxis* m_counts = nullptr;
 };

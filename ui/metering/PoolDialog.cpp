@@ -2,6 +2,7 @@
 #include "ui/metering/PoolDialog.h"
 
 #include "ui/common/Format.h"
+#include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/metering/UsageWords.h"
@@ -64,7 +65,7 @@ PoolDialog::PoolDialog(const UiContext& context, MeteringController& controller,
     column->setContentsMargins(margin, margin, margin, theme.px(16));
     column->setSpacing(theme.px(12));
     column->addWidget(new PageScroll(makeCounts(), this), 1);
-    column->addWidget(makeFields());
+    addFold(theme, *column, context.settings, "poolTermsFold", tr("Licence terms"), makeFields());
     m_meaning = new TextLabel(theme, TextStyle::Body, {}, this, Tone::Muted);
     m_meaning->setObjectName(QStringLiteral("poolMeaning"));
     m_meaning->setWordWrap(true);
@@ -90,6 +91,9 @@ PoolDialog::PoolDialog(const UiContext& context, MeteringController& controller,
     }
     if (m_counts.empty()) {
         addCount({});
+    }
+    if (m_use.limitSeen > 0) {
+        m_counts.back().licences->setText(QString::number(m_use.limitSeen));
     }
     m_counts.back().licences->setFocus();
     showMeaning();

@@ -6,6 +6,7 @@
 #include "ui/common/Format.h"
 #include "ui/common/dialog/DialogParts.h"
 #include "ui/common/widget/FlowLayout.h"
+#include "ui/common/widget/Labels.h"
 #include "ui/metering/SavedReport.h"
 #include "ui/metering/UsageWords.h"
 
@@ -29,12 +30,6 @@ const QString kReports = QStringLiteral("usageReports");
 const QString kDatabase = service::kUsageDatabaseSetting;
 const QString kZoneSetting = QStringLiteral("usageZone");
 
-/// Escapes a name from a file for use on a button or in a menu.
-QString labelOf(const QString& name)
-{
-    return visibleText(name).replace(QLatin1Char('&'), QStringLiteral("&&"));
-}
-
 QString databaseProblem(const QString& text)
 {
     const QUrl url(text.trimmed());
@@ -48,7 +43,7 @@ QString databaseProblem(const QString& text)
 
 void addChoice(QMenu* menu, const QString& text, bool isChosen, const std::function<void()>& chosen)
 {
-    QAction* action = menu->addAction(labelOf(text));
+    QAction* action = menu->addAction(captionOf(text));
     action->setCheckable(true);
     action->setChecked(isChosen);
     QObject::connect(action, &QAction::triggered, menu, chosen);
@@ -92,28 +87,32 @@ UsageBar::UsageBar(const UiContext& context, MeteringController& controller, QWi
         return made;
     };
     m_range = button("rangeButton", {}, &UsageBar::fillRangeMenu);
-    m_zone = button("zoneButton", {}, &UsageBar::fillZoneMenu);
-    m_poolChoice = button("poolButton", {}, &UsageBar::fillPoolMenu);
-    m_more = button("filterButton", {}, &UsageBar::fillFilterMenu);
+    m_dates = new TextLabel(context.theme, TextStyle::Body, {}, this, Tone::Muted);
+    m_dates->setObjectName(QStringLiteral("rangeDates"));
+    row->addWidget(m_dates);
+    m_filter = button("filterButton", {}, &UsageBar::fillFilterMenu);
     row->addStretch();
-    connect(button("importUsageButton", tr("Import…"), nullptr), &QPushButton::clicked, this,
-            &UsageBar::importWanted);
-    auto* pdf = button("pdfButton", tr("Save PDF…"), nullptr);
+    auto* add = button("importUsageButton", tr("Import…"), nullptr);
+    add->setProperty("kind", QStringLiteral("primary"));
+    connect(add, &QPushButton::clicked, this, &UsageBar::importWanted);
+    auto* pdf = button("pdfButton", tr("Save report…"), nullptr);
     connect(pdf, &QPushButton::clicked, this, [this] { askExport({}); });
-    auto* more = new QMenu(this);
-    button("usageMoreButton", tr("More"), nullptr)->setMenu(more);
+    m_more = new QMenu(this);
+    m_more->setToolTipsVisible(true);
+    button("usageMoreButton", tr("More"), nullptr)->setMenu(m_more);
     const auto submenu = [&](const char* name, const QString& text,
                              void (UsageBar::*fill)(QMenu*)) {
-        QMenu* menu = more->addMenu(text);
+        QMenu* menu = m_more->addMenu(text);
         menu->setObjectName(QLatin1String(name));
         return fillOnShow(menu, fill);
     };
+    QMenu* filter = submenu("filterMenu", tr("Filter"), &UsageBar::fillFilterMenu);
+    submenu("zoneMenu", tr("Time zone"), &UsageBar::fillZoneMenu);
     QMenu* csv = submenu("csvMenu", tr("Save CSV"), &UsageBar::fillCsvMenu);
     submenu("reportsMenu", tr("Reports"), &UsageBar::fillReportMenu);
     QMenu* people = submenu("peopleMenu", tr("Privacy"), &UsageBar::fillPeopleMenu);
-    m_needData = {m_range, m_poolChoice, m_more, people, csv, pdf};
+    m_needData = {m_range, filter, people, csv, pdf};
     m_range->setToolTip(tr("Periods count back from the end of the data."));
-    m_zone->setToolTip(tr("Time zone of all periods, times and reports"));
     if (context.settings != nullptr && context.settings->contains(kZoneSetting)) {
         setZone(context.settings->value(kZoneSetting).toString());
     }
@@ -130,24 +129,26 @@ void UsageBar::refresh()
     for (QWidget* control : m_needData) {
         control->setEnabled(hasData);
     }
-    QStringList pools;
-    QStringList others;
+    QStringList filters;
     for (const auto& [field, values] : m_controller->question().only) {
         for (const QString& value : hasData ? values : QStringList()) {
-            if (field == metering::field::Pool) {
-                pools.append(value.isEmpty()
-                                 ? report::namelessPool().translated()
-                                 : m_controller->data()->sessions.names().shownPool(value));
-            } else {
-                others.append(m_controller->names().shown(field, value));
-            }
+            const QString name = field == metering::field::Pool
+                                     ? m_controller->data()->sessions.names().shownPool(value)
+                                     : m_controller->names().shown(field, value);
+            filters.append(name.isEmpty() ? report::namelessPool().translated() : name);
         }
     }
     m_range->setText(rangeWords(m_controller->question()));
-    m_zone->setText(m_controller->zone().name());
-    m_poolChoice->setText(pools.isEmpty() ? tr("All pools")
-                                          : labelOf(pools.join(QStringLiteral(", "))));
-    m_more->setText(others.isEmpty() ? tr("Filter") : labelOf(others.join(QStringLiteral(", "))));
+    m_filter->setText(captionOf(tr("Filter: %1").arg(filters.join(QStringLiteral(", ")))));
+    m_filter->setVisible(!filters.isEmpty());
+    const std::vector<qint64>& hours = m_controller->board().facts.hours;
+    const auto day = [this](qint64 time) {
+        return QLocale().toString(wallClock(time, m_controller->zone()), tr("d MMM yyyy"));
+    };
+    m_dates->setText(hasData && hours.size() > 1
+                         ? tr("%1 to %2").arg(day(hours.front()), day(hours.back() - 1))
+                         : QString());
+    m_dates->setToolTip(m_controller->zone().name());
 }
 
 void UsageBar::setRange(const report::UsageQuestion& range)
@@ -195,16 +196,16 @@ void UsageBar::setZone(const QString& name)
 void UsageBar::fillZoneMenu(QMenu* menu)
 {
     const QString own = QString::fromUtf8(QTimeZone::systemTimeZoneId());
-    addChoice(menu, tr("This computer's time zone (%1)").arg(own), m_zone->text() == own,
+    const QString shown = m_controller->zone().name();
+    addChoice(menu, tr("This computer's time zone (%1)").arg(own), shown == own,
               [this] { setZone({}); });
     for (const QString& zone : m_controller->data() ? m_controller->data()->zones : QStringList()) {
         if (zone != own) {
-            addChoice(menu, zone, m_zone->text() == zone, [this, zone] { setZone(zone); });
+            addChoice(menu, zone, shown == zone, [this, zone] { setZone(zone); });
         }
     }
-    menu->addAction(tr("Other time zone…"), this, [this] {
-        askZone(m_context.theme, m_zone->text(), this,
-                [this](const QString& name) { setZone(name); });
+    menu->addAction(tr("Other time zone…"), this, [this, shown] {
+        askZone(m_context.theme, shown, this, [this](const QString& name) { setZone(name); });
     });
 }
 
@@ -235,22 +236,6 @@ void UsageBar::askDates()
     dialog->open();
 }
 
-void UsageBar::fillPoolMenu(QMenu* menu)
-{
-    const QStringList chosen = m_controller->board().selection.pools();
-    addChoice(menu, tr("All pools"), chosen.isEmpty(),
-              [this] { m_controller->filterBy(metering::field::Pool, {}); });
-    menu->addSeparator();
-    for (const report::PoolUse& use : m_controller->board().facts.pools) {
-        addChoice(menu, use.title().translated(), chosen.contains(use.pool),
-                  [this, pool = use.pool] {
-                      report::UsageQuestion question = m_controller->question();
-                      question.only[metering::field::Pool] = {pool};
-                      m_controller->ask(question);
-                  });
-    }
-}
-
 void UsageBar::fillFilterMenu(QMenu* menu)
 {
     const metering::Names& names = m_controller->data()->sessions.names();
@@ -262,9 +247,17 @@ void UsageBar::fillFilterMenu(QMenu* menu)
                         m_controller->ask(question);
                     })
         ->setEnabled(!only.empty());
+    if (const auto use = m_controller->shownPool()) {
+        menu->addAction(captionOf(tr("Only %1").arg(use->title().translated())), this,
+                        [this, pool = use->pool] {
+                            report::UsageQuestion question = m_controller->question();
+                            question.only[metering::field::Pool] = {pool};
+                            m_controller->ask(question);
+                        });
+    }
     for (const int field : fieldsInUse(names)) {
         const metering::NameTable& table = names.tables[std::size_t(field)];
-        QMenu* values = menu->addMenu(labelOf(fieldWord(names, field)));
+        QMenu* values = menu->addMenu(captionOf(fieldWord(names, field)));
         const auto chosen = only.find(field);
         addChoice(values, tr("All"), chosen == only.end(),
                   [this, field] { m_controller->filterBy(field, {}); });
@@ -298,7 +291,7 @@ void UsageBar::fillReportMenu(QMenu* menu)
     const bool hasData = m_controller->hasData();
     menu->addAction(tr("Save as report…"), this, &UsageBar::askSaveReport)->setEnabled(hasData);
     menu->addAction(tr("Simulate a limit…"), this, &UsageBar::askWhatIf)
-        ->setEnabled(hasData && m_controller->isWhole());
+        ->setEnabled(hasData && m_controller->shownPool());
     if (m_context.settings == nullptr) {
         return;
     }
@@ -314,10 +307,10 @@ void UsageBar::fillReportMenu(QMenu* menu)
     m_context.settings->beginGroup(kReports);
     for (const QString& name : m_context.settings->childKeys()) {
         const QByteArray saved = m_context.settings->value(name).toByteArray();
-        remove->addAction(labelOf(name), this, [this, name] {
+        remove->addAction(captionOf(name), this, [this, name] {
             m_context.settings->remove(kReports + QLatin1Char('/') + name);
         });
-        connect(menu->addAction(labelOf(name)), &QAction::triggered, this, [this, saved] {
+        connect(menu->addAction(captionOf(name)), &QAction::triggered, this, [this, saved] {
             report::UsageQuestion question =
                 savedQuestion(saved, m_controller->data()->sessions.names().fieldCount());
             question.isNameless = m_controller->question().isNameless;
@@ -384,7 +377,7 @@ void UsageBar::askSaveReport()
     m_context.dialogs.askText(
         {.title = tr("Save as report"),
          .label = tr("Name"),
-         .text = m_poolChoice->text() + QStringLiteral(", ") + m_range->text(),
+         .text = m_range->text(),
          .action = tr("Save")},
         [this](QString name) {
             name.replace(QLatin1Char('/'), QLatin1Char('-')); // QSettings group separator
@@ -397,27 +390,29 @@ void UsageBar::askSaveReport()
 
 void UsageBar::askWhatIf()
 {
-    const QString of = m_poolChoice->text() + QStringLiteral(", ") + m_range->text();
+    const report::PoolUse use = m_controller->shownPool().value_or(report::PoolUse());
+    const QString of =
+        visibleText(use.title().translated()) + QStringLiteral(", ") + m_range->text();
     m_context.dialogs.askText(
         {.title = tr("Simulate a limit"),
          .label = tr("Limit (%1)").arg(of),
          .action = tr("Simulate"),
          .problem = wholeNumberProblem},
-        [this, of](const QString& text) {
+        [this, use](const QString& text) {
             if (text.isEmpty()) {
                 return;
             }
-            deliver(
-                m_controller->whatIf(text.toInt()), this,
-                [this, of, licences = text.toInt()](const Result<metering::WhatIf>& found) {
-                    if (found) {
-                        Q_EMIT answered(sentences({of, whatIfWords(m_controller->board(), licences,
-                                                                   *found, m_controller->zone())}));
-                    } else {
-                        Q_EMIT answered(Text::sentences({found.error().message, found.error().cure})
-                                            .translated());
-                    }
-                });
+            deliver(m_controller->whatIf(text.toInt(), use.pool), this,
+                    [this, use, licences = text.toInt()](const Result<metering::WhatIf>& found) {
+                        if (found) {
+                            Q_EMIT answered(whatIfWords(m_controller->board(), use, licences,
+                                                        *found, m_controller->zone()));
+                        } else {
+                            Q_EMIT answered(
+                                Text::sentences({found.error().message, found.error().cure})
+                                    .translated());
+                        }
+                    });
         });
 }
 

@@ -11,16 +11,20 @@ class QPushButton;
 
 namespace quorate::ui {
 
+class TextLabel;
+
 /// Where usage is stored: the shared database, if one was chosen, or a file in UiContext::home.
 [[nodiscard]] QString usagePlace(const UiContext& context);
 
-/// The bar of the metering pane: time, pool and filters; saved reports, privacy and exports.
+/// The bar of the metering page: the period, import and report. The rest is under More.
 class UsageBar final : public QWidget {
     Q_OBJECT
 
 public:
     /// `context` and `controller` must outlive this widget.
     UsageBar(const UiContext& context, MeteringController& controller, QWidget* parent);
+
+    [[nodiscard]] QMenu& more() { return *m_more; }
 
 Q_SIGNALS:
     void importWanted();
@@ -32,7 +36,6 @@ private:
     void fillRangeMenu(QMenu* menu);
     void fillZoneMenu(QMenu* menu);
     void setZone(const QString& name); ///< empty: this computer's
-    void fillPoolMenu(QMenu* menu);
     void fillFilterMenu(QMenu* menu);
     void fillReportMenu(QMenu* menu);
     void fillPeopleMenu(QMenu* menu);
@@ -49,9 +52,9 @@ private:
     const UiContext& m_context;
     MeteringController* m_controller;
     QPushButton* m_range = nullptr;
-    QPushButton* m_zone = nullptr;
-    QPushButton* m_poolChoice = nullptr;
-    QPushButton* m_more = nullptr;
+    QPushButton* m_filter = nullptr; ///< shown while a filter is set
+    TextLabel* m_dates = nullptr;
+    QMenu* m_more = nullptr;
     std::vector<QWidget*> m_needData;
 };
 

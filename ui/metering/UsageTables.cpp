@@ -6,6 +6,9 @@
 
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QLocale>
+
+#include <algorithm>
 
 namespace quorate::ui {
 namespace {
@@ -64,17 +67,32 @@ struct PoolLook {
 PoolLook lookOf(const report::PoolUse& use)
 {
     const QString word = report::statusText(use).translated();
-    switch (use.state()) {
-    case report::PoolState::Exceeded:
-    case report::PoolState::Full: return {Glyph::Cross, Tone::Bad, word};
-    case report::PoolState::NearlyFull: return {Glyph::Triangle, Tone::Warn, word};
-    case report::PoolState::Enough:
-        return use.peak > 0
-                   ? PoolLook{Glyph::Check, Tone::Ok, word}
-                   : PoolLook{Glyph::Ring, Tone::Unknown, QObject::tr("No usage recorded")};
-    case report::PoolState::Unknown: break;
+    if (use.daysOut > 0) {
+        return {Glyph::Cross, Tone::Bad, word};
     }
-    return {Glyph::Ring, Tone::Unknown, word};
+    if (use.hasDenials || use.state() == report::PoolState::NearlyFull) {
+        return {Glyph::Triangle, Tone::Warn, word};
+    }
+    return use.state() == report::PoolState::Enough && use.peak > 0
+               ? PoolLook{Glyph::Check, Tone::Ok, word}
+               : PoolLook{Glyph::Ring, Tone::Unknown, word};
+}
+
+auto urgencyOf(const PoolRow& row)
+{
+    const report::PoolUse& use = row.use;
+    return std::tuple(use.daysOut, use.denied, use.peak > 0, use.state());
+}
+
+QString limitAction(const report::PoolUse& use)
+{
+    if (use.limitSeen > 0) {
+        return QObject::tr("Set to %1").arg(numberText(use.limitSeen));
+    }
+    if (use.licences > 0) {
+        return QObject::tr("Edit");
+    }
+    return use.isUnassigned ? QString() : QObject::tr("Set a limit");
 }
 
 /// Marks a row of peaks only if licences were short.
@@ -171,8 +189,9 @@ PoolTableModel* makePoolTableModel(QObject* parent)
                        .text = [](const Row& row) { return lookOf(row.use).word; },
                        .sortValue =
                            [](const Row& row) {
-                               return QVariant(double(row.use.fullestPeak)
-                                               / std::max(row.use.fullestLicences, 1));
+                               return QVariant(
+                                   double(row.use.fullestPeak)
+                                   / std::max({row.use.fullestLicences, row.use.limitSeen, 1}));
                            },
                        .tone = [](const Row& row) { return lookOf(row.use).tone; },
                        .glyph = [](const Row& row) { return lookOf(row.use).glyph; }});
@@ -180,15 +199,34 @@ PoolTableModel* makePoolTableModel(QObject* parent)
         {.info = {.id = QStringLiteral("peak"), .title = QObject::tr("Peak"), .numeric = true},
          .text = [](const Row& row) { return numberText(row.use.peak); },
          .sortValue = [](const Row& row) { return QVariant(row.use.peak); }});
-    columns.push_back({.info = {.id = QStringLiteral("terms"),
-                                .title = QObject::tr("Licence terms"),
-                                .spare = 1,
-                                .isOptional = true},
-                       .text = [](const Row& row) { return termsText(row.use.terms); }});
+    columns.push_back({.info = {.id = QStringLiteral("reached"),
+                                .title = QObject::tr("First reached"),
+                                .spare = 1},
+                       .text = [](const Row& row) { return row.reached; },
+                       .sortValue = [](const Row& row) { return QVariant(row.use.peakAt); }});
     columns.push_back(
         {.info = {.id = QStringLiteral("licences"), .title = QObject::tr("Limit"), .numeric = true},
          .text = [](const Row& row) { return licencesText(row.use); },
          .sortValue = [](const Row& row) { return QVariant(row.use.licences); }});
+    columns.push_back({.info = {.id = QStringLiteral("edit")},
+                       .text = [](const Row& row) { return limitAction(row.use); },
+                       .tone = [](const Row&) { return Tone::Accent; }});
+    columns.push_back({.info = {.id = QStringLiteral("denied"),
+                                .title = QObject::tr("Denied"),
+                                .numeric = true,
+                                .spare = 2},
+                       .text = [](const Row& row) { return numberText(row.use.denied); },
+                       .sortValue = [](const Row& row) { return QVariant(row.use.denied); }});
+    columns.push_back({.info = {.id = QStringLiteral("source"),
+                                .title = QObject::tr("Source"),
+                                .stretch = true,
+                                .spare = 3},
+                       .text = [](const Row& row) { return row.source; },
+                       .toolTip = [](const Row& row) { return row.source; }});
+    columns.push_back({.info = {.id = QStringLiteral("terms"),
+                                .title = QObject::tr("Licence terms"),
+                                .shownAtFirst = false},
+                       .text = [](const Row& row) { return termsText(row.use.terms); }});
     return new PoolTableModel(
         std::move(columns), [](const Row& row) { return row.use.pool; }, parent);
 }
@@ -322,12 +360,19 @@ std::vector<RefusalRow> refusalRows(const report::UsageBoard& board)
     return rows;
 }
 
-std::vector<PoolRow> poolRows(const report::UsageBoard& board)
+std::vector<PoolRow> poolRows(const report::UsageData& data, const report::UsageBoard& board,
+                              const metering::Zone& zone)
 {
     std::vector<PoolRow> rows;
     for (const report::PoolUse& use : board.facts.pools) {
-        rows.push_back({use});
+        if (board.selection.allowsPool(use.pool)) {
+            const QString reached =
+                QLocale().toString(wallClock(use.peakAt, zone), QObject::tr("d MMM yyyy, HH:mm"));
+            rows.push_back({use, report::sourceOf(data, use).translated(),
+                            use.peak > 0 ? reached : QString()});
+        }
     }
+    std::ranges::stable_sort(rows, std::greater(), urgencyOf);
     return rows;
 }
 

@@ -14,6 +14,8 @@ struct RefusalRow {
 };
 struct PoolRow {
     report::PoolUse use{};
+    QString source{};
+    QString reached{}; ///< when the peak was
     bool operator==(const PoolRow&) const = default;
 };
 /// A row of a report::Sheet, with cells indexed by key.
@@ -52,6 +54,9 @@ constexpr std::size_t kSheetRowsMax = 5000;
 constexpr Millis kStaleAfter = std::chrono::hours(1);
 
 [[nodiscard]] std::vector<RefusalRow> refusalRows(const report::UsageBoard& board);
-[[nodiscard]] std::vector<PoolRow> poolRows(const report::UsageBoard& board);
+/// The pools that the question allows, worst first.
+[[nodiscard]] std::vector<PoolRow> poolRows(const report::UsageData& data,
+                                            const report::UsageBoard& board,
+                                            const metering::Zone& zone);
 
 } // namespace quorate::ui

@@ -15,6 +15,8 @@
 #include <QPushButton>
 #include <QTimeZone>
 
+#include <array>
+
 namespace quorate::ui {
 namespace {
 
@@ -109,58 +111,40 @@ QString timeIn(qint64 utc, const metering::Zone& zone)
     return report::cellText(report::moment(utc), zone);
 }
 
-UsageHeadline headlineOf(const report::UsageBoard& board, const metering::Zone& zone)
+HeadlineBar::Content headlineOf(const report::UsageVerdict& verdict)
 {
-    const report::UsageFacts& facts = board.facts;
-    QStringList parts{report::headlineFor(facts.verdict.level).translated()};
-    if (facts.needsPeakSentence()) {
-        const QString when = QLocale().toString(wallClock(facts.peakAt, zone),
-                                                QObject::tr("dddd d MMMM yyyy, HH:mm"));
-        parts.append(facts.available > 0
-                         ? Text::tr("Usage peaked at %1 of %n on %2",
-                                    "Usage peaked at %1 of %n on %2", facts.available)
-                               .arg(numberText(facts.peak), when)
-                               .translated()
-                         : Text::tr("Usage peaked at %1 on %2")
-                               .arg(numberText(facts.peak), when)
-                               .translated());
-    }
-    for (const Text& finding : facts.verdict.findings) {
-        parts.append(visibleText(finding.translated()));
-    }
-    const QStringList& lookalikes = facts.verdict.coverage.lookalikes;
-    if (std::ranges::any_of(lookalikes, [](const QString& pool) {
-            return metering::PoolKey::from(pool).cluster.isEmpty();
-        })) {
-        parts.append(
-            QObject::tr("If a pool name is misspelt, correct the file and import it again, or "
-                        "delete the usage of the misspelt pool on the Pools tab."));
-    }
-    if (std::ranges::any_of(facts.verdict.pools, [&lookalikes](const report::PoolUse& use) {
-            return use.licences == 0 && !use.isUnassigned && !lookalikes.contains(use.pool);
-        })) {
-        parts.append(QObject::tr("Enter the limit on the Pools tab."));
-    }
-    switch (facts.verdict.level) {
-    case report::UsageVerdict::Level::Good: return {Glyph::Check, Tone::Ok, sentences(parts)};
-    case report::UsageVerdict::Level::Warning:
-        return {Glyph::Triangle, Tone::Warn, sentences(parts)};
-    case report::UsageVerdict::Level::Critical: return {Glyph::Cross, Tone::Bad, sentences(parts)};
-    case report::UsageVerdict::Level::Unknown: break;
-    }
-    return {Glyph::Ring, Tone::Unknown, sentences(parts)};
+    constexpr std::array kLooks{
+        std::pair(Glyph::Check, Tone::Ok), std::pair(Glyph::Ring, Tone::Unknown),
+        std::pair(Glyph::Triangle, Tone::Warn), std::pair(Glyph::Cross, Tone::Bad)};
+    const auto [glyph, tone] = kLooks.at(std::size_t(verdict.level));
+    return {glyph, tone, visibleText(Text::sentences({report::headlineFor(verdict)}).translated()),
+            visibleText(Text::sentences({report::mainFinding(verdict)}).translated())};
 }
 
-QString deletedWords(const metering::Deleted& deleted, const metering::Zone& zone)
+QString findingsOf(const report::UsageVerdict& verdict)
 {
-    return Text::sentences({report::deletedText(deleted, zone)}).translated();
+    QStringList lines;
+    for (const Text& finding : verdict.findings) {
+        lines.append(visibleText(Text::sentences({finding}).translated()));
+    }
+    if (std::ranges::any_of(verdict.coverage.lookalikes, [](const QString& pool) {
+            return metering::PoolKey::from(pool).cluster.isEmpty();
+        })) {
+        lines.append(
+            QObject::tr("If a pool name is misspelt, correct the file and import it again, or "
+                        "delete the usage of the misspelt pool under More."));
+    }
+    return lines.join(u'\n');
 }
 
 QString importWords(const store::ImportedFile& file, const TextList& seen)
 {
     metering::MergeCounts all = file.added.sessions;
     all += file.added.denials;
-    TextList parts{Text::tr("%n records were added", "%n record was added", all.added)};
+    TextList parts{
+        Text::tr("Imported %1")
+            .arg(report::countsText(file.added.sessions.added, file.added.denials.added)),
+        file.added.hasRemovedPractice ? report::practiceLeftOutText() : Text()};
     if (file.hasReplaced) {
         parts.prepend(Text::tr("The earlier import of this file was replaced"));
     } else if (file.mayCountTwice) {
@@ -170,7 +154,7 @@ QString importWords(const store::ImportedFile& file, const TextList& seen)
     parts += store::oldRowsNotes(old);
     if (!old.pools.isEmpty()) {
         parts.append(old.areMixed
-                         ? Text::tr("To correct such a pool, delete its usage on the Pools tab, "
+                         ? Text::tr("To correct such a pool, delete its usage under More, "
                                     "then import its files again")
                          : Text::tr("To remove the old rows, import the file again and select the "
                                     "option to replace them"));
@@ -208,15 +192,15 @@ QString termWord(const QString& term)
     return words.value(term, term);
 }
 
-QString whatIfWords(const report::UsageBoard& board, int licences, const metering::WhatIf& found,
-                    const metering::Zone& zone)
+QString whatIfWords(const report::UsageBoard& board, const report::PoolUse& use, int licences,
+                    const metering::WhatIf& found, const metering::Zone& zone)
 {
     const report::UsageFacts& facts = board.facts;
-    TextList parts{report::whatIfText(licences, found)};
-    parts.append(facts.available > 0
-                     ? Text::tr("Actual denials with a limit of %1: %2")
-                           .arg(facts.available, facts.verdict.trueDenials)
-                     : Text::tr("Actual denials: %1").arg(facts.verdict.trueDenials));
+    TextList parts{Text::layout("%1: %2").arg(use.title(), report::whatIfText(licences, found))};
+    parts.append(
+        use.licences > 0
+            ? Text::tr("Actual denials with a limit of %1: %2").arg(use.licences, use.denied)
+            : Text::tr("Actual denials: %1").arg(use.denied));
     if (facts.deleted.until != 0) {
         parts.append(Text::tr("The simulation does not cover the time before %1")
                          .arg(QLocale().toString(wallClock(facts.deleted.until, zone),
@@ -228,12 +212,12 @@ QString whatIfWords(const report::UsageBoard& board, int licences, const meterin
 QString periodWords(metering::Period period)
 {
     switch (period) {
-    case metering::Period::Hour: return QObject::tr("By hour");
-    case metering::Period::Day: return QObject::tr("By day");
-    case metering::Period::Week: return QObject::tr("By week");
+    case metering::Period::Hour: return QObject::tr("Hour");
+    case metering::Period::Day: return QObject::tr("Day");
+    case metering::Period::Week: return QObject::tr("Week");
     case metering::Period::Month: break;
     }
-    return QObject::tr("By month");
+    return QObject::tr("Month");
 }
 
 QString fieldWord(const metering::Names& names, int field)
@@ -266,16 +250,6 @@ QString rangeWords(const report::UsageQuestion& question)
     case 0: return QObject::tr("All data");
     case 1: return QObject::tr("Last day of data");
     default: return QObject::tr("Last %1 days of data").arg(days);
-    }
-}
-
-QString stepWords(int hours)
-{
-    switch (hours) {
-    case 1: return QObject::tr("Peak usage per hour");
-    case 24: return QObject::tr("Peak usage per day");
-    case 168: return QObject::tr("Peak usage per week");
-    default: return QObject::tr("Peak usage per %1 hours").arg(hours);
     }
 }
 

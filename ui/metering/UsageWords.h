@@ -3,8 +3,7 @@
 
 #include "core/metering/report/UsageBoard.h"
 #include "core/metering/store/UsageFile.h"
-#include "ui/common/theme/Glyph.h"
-#include "ui/common/theme/Tokens.h"
+#include "ui/common/widget/HeadlineBar.h"
 
 class QComboBox;
 class QWidget;
@@ -12,13 +11,10 @@ class QWidget;
 namespace quorate::ui {
 
 class Theme;
-/// The headline above the figures: the peak and the verdict.
-struct UsageHeadline {
-    Glyph glyph = Glyph::None;
-    Tone tone = Tone::Plain;
-    QString text{};
-};
-[[nodiscard]] UsageHeadline headlineOf(const report::UsageBoard& board, const metering::Zone& zone);
+/// The verdict in one sentence, and the finding that matters most.
+[[nodiscard]] HeadlineBar::Content headlineOf(const report::UsageVerdict& verdict);
+/// All findings, and what to do about them.
+[[nodiscard]] QString findingsOf(const report::UsageVerdict& verdict);
 
 /// Lists all time zones. Typing searches them; `textActivated` reports the choice.
 [[nodiscard]] QComboBox* makeZoneCombo(QWidget* parent);
@@ -33,22 +29,20 @@ void askZone(const Theme& theme, const QString& current, QWidget* parent,
 /// The local date and time, for QLocale to format.
 [[nodiscard]] QDateTime wallClock(qint64 utc, const metering::Zone& zone);
 
-/// Says which period has only sums and what was deleted; empty if nothing was.
-[[nodiscard]] QString deletedWords(const metering::Deleted& deleted, const metering::Zone& zone);
-/// "1,204 records were added.", with what was skipped or assumed, except the notes `seen`.
+/// "Imported 184 sessions and 19 denials.", with what was skipped or assumed, except the notes
+/// `seen`.
 [[nodiscard]] QString importWords(const store::ImportedFile& file, const TextList& seen);
 /// A licence type or enforcement for display.
 [[nodiscard]] QString termWord(const QString& term);
 /// "With a limit of 80, 14 requests would have been denied, on 3 different days. …"
-[[nodiscard]] QString whatIfWords(const report::UsageBoard& board, int licences,
-                                  const metering::WhatIf& found, const metering::Zone& zone);
+[[nodiscard]] QString whatIfWords(const report::UsageBoard& board, const report::PoolUse& use,
+                                  int licences, const metering::WhatIf& found,
+                                  const metering::Zone& zone);
 /// "Last 30 days of data", "All data", "March 2026"
 [[nodiscard]] QString rangeWords(const report::UsageQuestion& question);
-[[nodiscard]] QString periodWords(metering::Period period);               ///< "By day"
+[[nodiscard]] QString periodWords(metering::Period period);               ///< "Day"
 [[nodiscard]] QString fieldWord(const metering::Names& names, int field); ///< "Machine"
 /// The fields, other than the pool, by which this data can be filtered and grouped.
 [[nodiscard]] std::vector<int> fieldsInUse(const metering::Names& names);
-/// "Peak usage per 6 hours"
-[[nodiscard]] QString stepWords(int hours);
 
 } // namespace quorate::ui

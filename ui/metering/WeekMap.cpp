@@ -50,27 +50,31 @@ void WeekMap::setWeek(const metering::HeatMap& week, double full)
 
 QString WeekMap::busiestText() const
 {
-    double most = 0;
-    for (const auto& day : m_week) {
-        most = std::max(most, *std::ranges::max_element(day));
-    }
-    if (most <= 0) {
+    const auto highest = [](const auto& hours) { return std::ranges::max(hours); };
+    const int day = int(std::ranges::max_element(m_week, {}, highest) - m_week.begin());
+    const auto& hours = m_week.at(std::size_t(day));
+    const int hour = int(std::ranges::max_element(hours) - hours.begin());
+    if (highest(hours) <= 0) {
         return tr("Nothing was in use.");
     }
-    int firstDay = kDaysOfWeek;
-    int lastDay = 0;
-    int firstHour = kHoursOfDay;
-    int lastHour = 0;
-    for (int day = 0; day < kDaysOfWeek; ++day) {
-        for (int hour = 0; hour < kHoursOfDay; ++hour) {
-            if (m_week[std::size_t(day)][std::size_t(hour)] >= kBusyShare * most) {
-                firstDay = std::min(firstDay, day);
-                lastDay = std::max(lastDay, day);
-                firstHour = std::min(firstHour, hour);
-                lastHour = std::max(lastHour, hour + 1);
-            }
+    // Only the stretch around the busiest hour is named, because busy hours elsewhere say nothing
+    // about those between.
+    const auto isBusy = [&](int onDay, int atHour) {
+        return onDay >= 0 && onDay < kDaysOfWeek && atHour >= 0 && atHour < kHoursOfDay
+               && m_week.at(std::size_t(onDay)).at(std::size_t(atHour))
+                      >= kBusyShare * highest(hours);
+    };
+    const auto reach = [&](int dayStep, int hourStep) {
+        int steps = 0;
+        while (isBusy(day + (steps + 1) * dayStep, hour + (steps + 1) * hourStep)) {
+            ++steps;
         }
-    }
+        return steps;
+    };
+    const int firstDay = day - reach(-1, 0);
+    const int lastDay = day + reach(1, 0);
+    const int firstHour = hour - reach(0, -1);
+    const int lastHour = hour + reach(0, 1) + 1;
     const QString days = firstDay == lastDay
                              ? dayName(firstDay)
                              : tr("%1 to %2").arg(dayName(firstDay), dayName(lastDay));

@@ -7,6 +7,7 @@
 #include "core/service/team/OtherRuns.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/home/HomeFacts.h"
 #include "ui/shell/CleanupPage.h"
 #include "ui/shell/ClusterHeader.h"
 #include "ui/shell/SideDelegate.h"
@@ -20,7 +21,7 @@
 
 namespace quorate::ui {
 namespace {
-constexpr int kCleanupRow = 1;
+enum SideRow { CertificatesRow, MeteringRow, RunsRow, CleanupRow, ActivityRow, SideRowCount };
 } // namespace
 
 ClusterList::ClusterList(const UiContext& context, QWidget* parent)
@@ -45,10 +46,10 @@ ClusterList::ClusterList(const UiContext& context, QWidget* parent)
     heading(tr("CLUSTERS"));
     m_clusters = makeList(QStringLiteral("clusterList"), tr("Clusters"));
     column->addWidget(m_clusters, 1);
-    heading(tr("OPERATIONS"));
-    m_work = makeList(QStringLiteral("workList"), tr("Operations"));
+    heading(tr("ALL CLUSTERS"));
+    m_work = makeList(QStringLiteral("workList"), tr("Pages for all clusters"));
     m_work->setSelectionMode(QAbstractItemView::NoSelection); // its rows are links
-    for (int row = 0; row < 3; ++row) {
+    for (int row = 0; row < SideRowCount; ++row) {
         m_work->addItem(new QListWidgetItem);
     }
     connect(&theme, &Theme::changed, this, &ClusterList::fitWork);
@@ -133,11 +134,16 @@ void ClusterList::rebuildClusters()
     setCurrent(before.value_or(ClusterId{}));
 }
 
-void ClusterList::markCleanup()
+void ClusterList::mark(const QString& target)
 {
     m_home->setChecked(false);
-    m_work->selectionModel()->select(m_work->model()->index(kCleanupRow, 0),
-                                     QItemSelectionModel::Select);
+    for (int row = 0; row < m_work->count(); ++row) {
+        const QModelIndex index = m_work->model()->index(row, 0);
+        if (index.data(kSideIdRole) == target) {
+            m_work->selectionModel()->select(index, QItemSelectionModel::ClearAndSelect);
+        }
+    }
+    refreshWork();
 }
 void ClusterList::setCurrent(const ClusterId& id)
 {
@@ -167,8 +173,7 @@ std::optional<ClusterId> ClusterList::current() const
 
 void ClusterList::refreshHome()
 {
-    const auto needs = m_context.attention.needs().size();
-    m_home->setVisible(m_clusters->count() > 0);
+    const auto needs = std::ranges::count_if(m_context.attention.needs(), isIssue);
     m_home->setText(
         needs == 0
             ? tr("All clusters")
@@ -205,16 +210,23 @@ void ClusterList::refreshItem(QListWidgetItem& item)
         overallState(status->assessment) == quorum::ClusterState::Quorate
         && (service::voterTakenBy(service::activeRunOf(m_context.runs, *status), *status)
             || !service::otherWorkWarning(*status).isEmpty());
-    const service::Headline headline = service::headlineOf(*status);
+    const service::Headline headline =
+        service::headlineOf(*status, service::activeRunOf(m_context.runs, *status));
     const StateMark own =
         markOf(service::Headline{headline.state, verdictWord(status->assessment)});
     const StateMark mark = isInUse ? StateMark{Glyph::Triangle, Tone::Warn, own.word} : own;
     const auto needs = m_context.attention.needsOf(status->identity.id);
-    const bool waits =
-        std::ranges::find(needs, service::Need::Kind::Run, &service::Need::kind) != needs.end();
-    const QString caption = waits     ? tr("needs attention")
-                            : isInUse ? tr("run active")
-                                      : captionOf(*status, m_context.clock.now());
+    const auto run = std::ranges::find(needs, service::Need::Kind::Run, &service::Need::kind);
+    const bool waits = run != needs.end() && isIssue(*run);
+    QString caption = captionOf(*status, m_context.clock.now());
+    if (run != needs.end()) {
+        caption = waits ? tr("needs attention") : tr("paused");
+    } else if (isInUse) {
+        caption = tr("run active");
+    } else if (headline.state == quorum::ClusterState::AtRisk
+               && service::headlineOf(*status).state == quorum::ClusterState::Lost) {
+        caption = tr("planned outage");
+    }
     item.setText(visibleText(clusterName(m_context.clusters, status->identity)));
     item.setData(kSideGlyphRole, static_cast<int>(mark.glyph));
     item.setData(kSideToneRole, static_cast<int>(mark.tone));
@@ -243,7 +255,7 @@ void ClusterList::fitWork()
     }
     int height = m_context.theme.px(4);
     for (int row = 0; row < m_work->count(); ++row) {
-        height += m_work->sizeHintForRow(row);
+        height += m_work->isRowHidden(row) ? 0 : m_work->sizeHintForRow(row);
     }
     if (height != m_work->minimumHeight() || height != m_work->maximumHeight()) {
         m_work->setFixedHeight(height);
@@ -260,23 +272,29 @@ void ClusterList::refreshWork()
 {
     const int runs = activeRuns();
     const auto debts = cleanupTasks(m_context).size();
-    const auto set = [this](int row, const QString& id, Glyph glyph, const QString& text,
+    const auto set = [this](int row, const QString& id, const QString& text,
                             const QString& caption) {
         QListWidgetItem* item = m_work->item(row);
         item->setData(kSideIdRole, id);
         item->setText(text);
-        item->setData(kSideGlyphRole, static_cast<int>(glyph));
-        item->setData(kSideToneRole, static_cast<int>(Tone::Plain));
+        item->setData(kSideGlyphRole, static_cast<int>(Glyph::None));
         item->setData(kSideCaptionRole, caption);
         item->setData(kSideCaptionToneRole, static_cast<int>(Tone::Muted));
         item->setData(Qt::AccessibleTextRole,
                       caption.isEmpty() ? text : text + QStringLiteral(", ") + caption);
     };
-    set(0, QStringLiteral("runs"), Glyph::Turning, tr("Runs"),
+    set(CertificatesRow, QStringLiteral("page:allCertificatesPane"), tr("Certificates"), {});
+    set(MeteringRow, QStringLiteral("page:meteringPane"), tr("Metering"), {});
+    set(RunsRow, QStringLiteral("runs"), tr("Runs"),
         runs == 0 ? QString() : tr("%1 active").arg(runs));
-    set(kCleanupRow, QStringLiteral("cleanup"), Glyph::Flag, tr("Pending cleanup"),
+    set(CleanupRow, QStringLiteral("cleanup"), tr("Pending cleanup"),
         debts == 0 ? QString() : tr("%1 open").arg(debts));
-    set(2, QStringLiteral("activity"), Glyph::Activity, tr("Activity"), {});
+    set(ActivityRow, QStringLiteral("activity"), tr("Activity"), {});
+    m_work->setRowHidden(CertificatesRow, m_context.certificates == nullptr);
+    m_work->setRowHidden(CleanupRow, debts == 0 && !m_work->item(CleanupRow)->isSelected());
+    for (const int row : {RunsRow, ActivityRow}) {
+        m_work->setRowHidden(row, m_clusters->count() == 0);
+    }
     fitWork();
 }
 

@@ -11,15 +11,15 @@ class QPushButton;
 
 namespace quorate::ui {
 
-/// The sidebar: clusters with state, name and margin, and work in progress below. Keyboard: arrow
-/// keys, Enter.
+/// The sidebar: clusters with state, name and margin, and the pages for all clusters. Keyboard:
+/// arrow keys, Enter.
 class ClusterList final : public QWidget {
     Q_OBJECT
 
 public:
     ClusterList(const UiContext& context, QWidget* parent);
     void setCurrent(const ClusterId& id); ///< empty: the home page
-    void markCleanup(); ///< highlights "Pending cleanup" until the next setCurrent
+    void mark(const QString& target);     ///< highlights that link until the next setCurrent
     [[nodiscard]] std::optional<ClusterId> current() const;
     void refresh();     ///< texts, ages, counts
     void refreshWork(); ///< only the run and obligation counts
@@ -28,7 +28,7 @@ Q_SIGNALS:
     void homeChosen();
     void clusterChosen(const quorate::ClusterId& id);
     void clusterClicked();                  ///< any mouse click, even on the current cluster
-    void workChosen(const QString& target); ///< "runs", "cleanup", "activity"
+    void workChosen(const QString& target); ///< a link, such as "runs"
     void connectRequested();
 
 protected:

@@ -5,6 +5,7 @@
 #include "ui/certificates/JudgeDialog.h"
 #include "ui/cluster/Practice.h"
 #include "ui/common/dialog/Dialogs.h"
+#include "ui/metering/MeteringPane.h"
 #include "ui/products/LogDialog.h"
 #include "ui/products/MembersPage.h"
 #include "ui/products/TabbedPane.h"
@@ -87,11 +88,25 @@ void Links::followLink(const QString& target)
         m_window.showPaneOfSome(QStringLiteral("upgradePane"));
         m_window.upgradePane().startMethod(ProcedureId{target.section(u':', 1, 1)}, nodes);
     } else {
-        const QString name = target + QStringLiteral("Pane");
-        m_window.showPaneOfSome(name);
-        if (auto* pane = m_window.findChild<Pane*>(name)) {
-            pane->showMainPage();
-        }
+        openPane(target);
+    }
+}
+
+/// "nodes", "all-certificates", or "page:" and the object name of a pane.
+void Links::openPane(const QString& target)
+{
+    const auto cluster = m_window.currentCluster();
+    QString name = target.startsWith(u"page:") ? target.section(u':', 1)
+                                               : QString(target + QLatin1String("Pane"));
+    if (target == u"all-certificates" || (target == u"certificates" && !cluster)) {
+        name = QStringLiteral("allCertificatesPane");
+    }
+    m_window.showPaneOfSome(name);
+    if (auto* pane = m_window.findChild<Pane*>(name)) {
+        pane->showMainPage();
+    }
+    if (target == u"metering" && cluster) {
+        m_window.findChild<MeteringPane*>()->showPoolOf(*cluster);
     }
 }
 
@@ -155,6 +170,8 @@ void Links::openNeed(const service::Need& need)
 {
     if (m_context.clusters.service(need.cluster) != nullptr) {
         m_window.showCluster(need.cluster);
+    } else if (need.target == u"certificates") { // of an extra endpoint
+        m_window.showHome();
     }
     followLink(need.target);
 }

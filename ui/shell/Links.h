@@ -29,6 +29,7 @@ private:
     void switchPracticeNode(const QString& state, const QString& node); ///< "on" or "off"
     void openPlan(const QString& path);
     void openTask(const QString& id, const QString& subject);
+    void openPane(const QString& target);
     void openRuns();
     void openObligations();
 

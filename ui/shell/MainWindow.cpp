@@ -8,6 +8,8 @@
 #include "ui/cluster/StateWords.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/PageScroll.h"
 #include "ui/home/HomePage.h"
 #include "ui/home/WelcomePage.h"
 #include "ui/shell/CleanupPage.h"
@@ -50,6 +52,7 @@ constexpr QSize kSmallestSize{800, 560}; ///< below the 1024 × 700 that must fi
 MainWindow::MainWindow(const UiContext& context, QWidget* parent)
     : QMainWindow(parent)
     , m_context(context)
+    , m_sidePages(sidePanes(context))
 {
     setObjectName(QStringLiteral("mainWindow"));
     setWindowTitle(tr("Quorate"));
@@ -91,7 +94,9 @@ MainWindow::MainWindow(const UiContext& context, QWidget* parent)
     connect(m_list, &ClusterList::connectRequested, this, [this] { openConnectDialog(); });
     connect(m_list, &ClusterList::workChosen, m_links, &Links::followLink);
     connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this, [this] {
-        if (!m_current || m_context.clusters.service(*m_current) == nullptr) {
+        if (m_sidePane != nullptr) {
+            showPane(m_sidePane->objectName());
+        } else if (!m_current || m_context.clusters.service(*m_current) == nullptr) {
             showFirst();
         }
     });
@@ -128,10 +133,7 @@ void MainWindow::makePanes()
         m_stack->add(pane);
         m_header->tabs()->addTab(pane.title);
     }
-    connect(m_stack, &PaneStack::paneMade, this, [this](Pane* pane) {
-        connect(pane, &Pane::linkChosen, m_links, &Links::followLink);
-        connect(pane, &Pane::workEnded, m_work, &WorkWatch::tellWhenNothingIsUnderWay);
-    });
+    connect(m_stack, &PaneStack::paneMade, this, &MainWindow::adopt);
     connect(m_header->tabs(), &QTabBar::currentChanged, this, [this](int index) {
         if (index >= 0) {
             m_stack->showPane(index);
@@ -141,11 +143,34 @@ void MainWindow::makePanes()
     });
 }
 
+void MainWindow::adopt(Pane* pane)
+{
+    connect(pane, &Pane::linkChosen, m_links, &Links::followLink);
+    connect(pane, &Pane::workEnded, m_work, &WorkWatch::tellWhenNothingIsUnderWay);
+}
+
+Pane* MainWindow::shownPane() const { return m_current ? m_stack->shownPane() : m_sidePane; }
+
+QString MainWindow::guidePage() const
+{
+    const Pane* pane = shownPane();
+    if (pane == nullptr) {
+        return QLatin1String(m_context.clusters.clusters().empty() ? "getting-started" : "window");
+    }
+    for (const QWidget* part : pane->findChildren<QWidget*>()) {
+        if (const QVariant own = part->property(kGuidePageProperty);
+            own.isValid() && part->isVisibleTo(pane)) {
+            return own.toString();
+        }
+    }
+    return pane->property(kGuidePageProperty).toString();
+}
+
 void MainWindow::openConnectDialog(const QString& file) { m_actions->openConnectDialog(file); }
 
 void MainWindow::refreshBars()
 {
-    // A pane that covers all clusters can still be opened from the menu.
+    // A link can open a pane that has nothing to show.
     for (int index = 0; index < m_stack->count(); ++index) {
         const bool isListed = m_stack->isOffered(index) || index == m_stack->currentIndex();
         if (m_header->tabs()->isTabVisible(index) != isListed) {
@@ -179,6 +204,7 @@ void MainWindow::showCluster(const ClusterId& id)
 {
     m_current = id.isEmpty() ? std::nullopt : std::optional(id);
     m_last = m_current ? m_current : m_last;
+    m_sidePane = nullptr;
     m_actions->setCluster(id);
     auto* now = cluster();
     // Update every cluster, since each starts in the foreground. Only the one shown should be
@@ -203,7 +229,10 @@ void MainWindow::showCluster(const ClusterId& id)
 
 void MainWindow::showPane(const QString& name)
 {
-    if (const int index = m_stack->indexOfName(name); index >= 0) {
+    if (const auto side = std::ranges::find(m_sidePages, name, &PaneStack::Entry::name);
+        side != m_sidePages.end()) {
+        showSidePage(*side);
+    } else if (const int index = m_stack->indexOfName(name); index >= 0) {
         if (!m_header->tabs()->isTabVisible(index)) {
             m_header->tabs()->setTabVisible(index, true);
         }
@@ -250,7 +279,7 @@ void MainWindow::tick()
     if (now == nullptr || m_context.clock.now() - now->status()->assessedAt > kStatusAge) {
         m_header->refresh();
         m_list->refresh();
-        now != nullptr ? m_stack->shownPane()->tick() : refreshHome();
+        shownPane() != nullptr ? shownPane()->tick() : refreshHome();
     } else {
         m_list->refreshWork(); // a recent status has already refreshed the rest
     }
@@ -300,21 +329,46 @@ void MainWindow::resizeEvent(QResizeEvent* event)
     fitSide();
 }
 
-/// The cluster page joins the layout only when needed, to avoid measuring it earlier.
-void MainWindow::showClusterPlace()
+void MainWindow::showSidePage(const PaneStack::Entry& entry)
 {
-    if (m_places->indexOf(m_clusterPlace) < 0) {
-        m_places->addWidget(m_clusterPlace);
+    if (m_current) {
+        showHome();
     }
-    m_places->setCurrentWidget(m_clusterPlace);
+    QWidget*& place = m_sidePlaces[entry.name];
+    if (place == nullptr) {
+        place = new QWidget(m_places);
+        Pane* pane = entry.create(place);
+        adopt(pane);
+        auto* column = new QVBoxLayout(place);
+        column->setContentsMargins(0, 0, 0, 0);
+        column->setSpacing(0);
+        if (pane->findChild<Surface*>({}, Qt::FindDirectChildrenOnly)
+            == nullptr) { // no header of its own
+            const Theme& theme = m_context.theme;
+            auto* title = new TextLabel(theme, TextStyle::Title, entry.title, place);
+            title->setWordWrap(true);
+            title->setContentsMargins(theme.px(20), theme.px(12), theme.px(20), theme.px(12));
+            column->addWidget(grounded(title, Surface::Ground::Panel, Qt::BottomEdge));
+        }
+        column->addWidget(new PageScroll(pane, place), 1);
+        m_places->addWidget(place);
+    }
+    m_sidePane = place->findChild<Pane*>(entry.name);
+    m_places->setCurrentWidget(place);
+    m_list->parentWidget()->show();
+    m_list->mark(QLatin1String("page:") + entry.name);
+    m_menus->onOtherCluster();
+    m_needBar->refresh();
 }
 
 void MainWindow::showPlace()
 {
     if (m_current) {
-        m_header->parentWidget()->show();
-        m_stack->showPane(m_stack->currentIndex()); // created when a cluster is first shown
-        showClusterPlace();
+        m_stack->showPane(m_stack->currentIndex());  // created when a cluster is first shown
+        if (m_places->indexOf(m_clusterPlace) < 0) { // not earlier, to avoid measuring it
+            m_places->addWidget(m_clusterPlace);
+        }
+        m_places->setCurrentWidget(m_clusterPlace);
     } else if (!m_context.clusters.clusters().empty()) {
         if (m_home == nullptr) {
             m_home = new HomePage(m_context, m_places);
@@ -353,6 +407,9 @@ void MainWindow::refreshHome()
 /// Whether the current page already shows this need.
 bool MainWindow::isShown(const service::Need& need)
 {
+    if (const auto* all = qobject_cast<CertificatesPane*>(m_sidePane)) {
+        return need.kind == service::Need::Kind::Certificate && all->isListShown();
+    }
     if (m_places->currentWidget() != m_clusterPlace) {
         return m_places->currentWidget() == m_home
                || (m_places->currentWidget() == m_cleanup
@@ -388,20 +445,17 @@ std::optional<ClusterId> MainWindow::lastCluster() const
 /// A pane belongs to a cluster. From the home page, use the cluster shown last.
 void MainWindow::showPaneOfSome(const QString& name)
 {
-    if (const auto last = lastCluster(); !m_current && last) {
-        showCluster(*last);
-    } else if (!m_current) {
-        if (const int at = m_stack->indexOfName(name); at < 0 || !m_stack->entry(at).worksAlone) {
+    if (!m_current && m_stack->indexOfName(name) >= 0) {
+        const auto last = lastCluster();
+        if (!last) {
             return;
         }
-        m_header->parentWidget()->hide();
-        m_list->parentWidget()->show(); // so the user can navigate back
-        showClusterPlace();
+        showCluster(*last);
     }
     const QWidget* focused = focusWidget();
     showPane(name);
-    auto* table = m_stack->shownPane()->findChild<TableView*>();
-    if (table != nullptr && (focused == nullptr || !m_stack->shownPane()->isAncestorOf(focused))) {
+    auto* table = shownPane() != nullptr ? shownPane()->findChild<TableView*>() : nullptr;
+    if (table != nullptr && (focused == nullptr || !shownPane()->isAncestorOf(focused))) {
         table->setFocus(Qt::OtherFocusReason); // keep the focus in the pane
         if (auto* scroll = qobject_cast<QScrollArea*>(m_stack->currentWidget())) {
             scroll->verticalScrollBar()->setValue(0); // what needs attention is above the table
@@ -421,7 +475,7 @@ void MainWindow::showCleanup()
         connect(m_cleanup, &CleanupPage::runChosen, this, &MainWindow::showCleanupOf);
     }
     m_places->setCurrentWidget(m_cleanup);
-    m_list->markCleanup();
+    m_list->mark(QStringLiteral("cleanup"));
     m_needBar->refresh();
 }
 

@@ -6,6 +6,7 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/PlainLabel.h"
 #include "ui/shell/Links.h"
+#include "ui/shell/PaneStack.h"
 #include "ui/shell/WorkWatch.h"
 
 #include <QMainWindow>
@@ -21,7 +22,6 @@ class ClusterList;
 class HomePage;
 class MenuBar;
 class NeedBar;
-class PaneStack;
 class StatusStrip;
 class UpgradePane;
 class WelcomePage;
@@ -41,9 +41,13 @@ public:
     void showHome() { showCluster({}); }
     /// Nullopt while the home page is shown.
     [[nodiscard]] std::optional<ClusterId> currentCluster() const;
-    /// By object name: "overviewPane", "nodesPane", "productsPane", "upgradePane", ….
+    /// By object name: "overviewPane", "nodesPane", "productsPane", "meteringPane", ….
     void showPane(const QString& name);
     void showPaneOfSome(const QString& name); ///< uses the last cluster if none is shown
+    /// The cluster's tab or the sidebar's page that is shown; null on any other page.
+    [[nodiscard]] Pane* shownPane() const;
+    [[nodiscard]] QString guidePage() const; ///< for what is shown
+    [[nodiscard]] const std::vector<PaneStack::Entry>& sidePages() const { return m_sidePages; }
     void showRun(const RunId& id);
     void showCleanup(); ///< the cleanup tasks of all clusters
     void showCleanupOf(const RunId& id);
@@ -65,7 +69,8 @@ private:
     void makePanes();
     void makePlaces();
     void showPlace();
-    void showClusterPlace();
+    void showSidePage(const PaneStack::Entry& entry);
+    void adopt(Pane* pane);
     void showFirst();
     void refreshHome();
     void refreshBars();
@@ -90,10 +95,13 @@ private:
     NeedBar* m_needBar = nullptr;
     QTimer* m_timer = nullptr;
     QWidget* m_clusterPlace = nullptr;
-    QStackedWidget* m_places = nullptr; ///< cluster, home, cleanup or welcome page
+    QStackedWidget* m_places = nullptr; ///< cluster, home, welcome or a sidebar's page
     HomePage* m_home = nullptr;         ///< made when first shown
     WelcomePage* m_welcome = nullptr;   ///< likewise
     CleanupPage* m_cleanup = nullptr;   ///< likewise
+    std::vector<PaneStack::Entry> m_sidePages;
+    std::map<QString, QWidget*> m_sidePlaces; ///< by name; made when first shown
+    Pane* m_sidePane = nullptr;               ///< the one that is shown
     std::optional<ClusterId> m_current;
     std::optional<ClusterId> m_last; ///< shown last
 };

@@ -66,7 +66,7 @@ MenuBar::MenuBar(const UiContext& context, MainWindow& window, PaneStack& panes,
     node->addSeparator();
     node->addAction(nodes.restartAll());
     for (const char* name : {"refreshAction", "signInAction", "forgetAction", "upgradeAction",
-                             "renameAction", "filterAction", "readOnlyAction", "leaseAction"}) {
+                             "renameAction", "readOnlyAction", "leaseAction"}) {
         m_clusterActions.append(findChild<QAction*>(QLatin1String(name)));
     }
     for (const char* name : {"homeAction", "runsAction", "cleanupAction"}) {
@@ -156,9 +156,10 @@ void MenuBar::onOtherCluster()
         action->setEnabled(isAny);
     }
     for (int number = 0; number < m_panes.count(); ++number) {
-        m_paneActions[number]->setEnabled((isAny && m_panes.isOffered(number))
-                                          || m_panes.entry(number).worksAlone);
+        m_paneActions[number]->setEnabled(isAny && m_panes.isOffered(number));
     }
+    findChild<QAction*>(QStringLiteral("filterAction"))
+        ->setEnabled(m_window.shownPane() != nullptr);
     const bool reconnects = isCluster && usesSsh(m_actions.cluster()->status()->identity);
     findChild<QAction*>(QStringLiteral("editConnectionAction"))
         ->setVisible(
@@ -175,7 +176,7 @@ void MenuBar::refresh()
     int tab = 0;
     for (int number = 0; number < m_panes.count(); ++number) {
         QAction* action = m_paneActions[number];
-        action->setVisible(m_panes.isOffered(number) || m_panes.entry(number).worksAlone);
+        action->setVisible(m_panes.isOffered(number));
         action->setShortcut(m_panes.isOffered(number)
                                 ? QKeySequence(QStringLiteral("Ctrl+%1").arg(++tab))
                                 : QKeySequence());
@@ -210,7 +211,7 @@ void MenuBar::makeEditMenu()
     });
     menu->addSeparator();
     connect(add(menu, tr("&Filter"), QStringLiteral("filterAction"), QKeySequence::Find),
-            &QAction::triggered, this, [this] { m_panes.shownPane()->focusFilter(); });
+            &QAction::triggered, this, [this] { m_window.shownPane()->focusFilter(); });
 }
 
 void MenuBar::addPageActions(QMenu& menu)
@@ -223,6 +224,10 @@ void MenuBar::addPageActions(QMenu& menu)
                 [this, number] { m_window.showPaneOfSome(m_panes.entry(number).name); });
     }
     menu.addSeparator();
+    for (const PaneStack::Entry& page : m_window.sidePages()) {
+        connect(add(&menu, page.title, page.name + QStringLiteral("Action")), &QAction::triggered,
+                this, [this, name = page.name] { m_window.showPaneOfSome(name); });
+    }
     connect(add(&menu, tr("&Runs"), QStringLiteral("runsAction")), &QAction::triggered, this,
             [this] { m_window.links().followLink(QStringLiteral("runs")); });
     connect(add(&menu, tr("&Pending cleanup"), QStringLiteral("cleanupAction")),
@@ -304,9 +309,7 @@ void MenuBar::showGuideOver(QWidget* owner)
         delete m_guide;
         m_guide = new GuideWindow(m_context.theme, owner);
     }
-    QString page = m_panes.isVisible() ? m_panes.entry(m_panes.currentIndex()).guidePage
-                   : m_context.clusters.clusters().empty() ? QStringLiteral("getting-started")
-                                                           : QStringLiteral("window");
+    QString page = m_window.guidePage();
     QString product;
     if (qobject_cast<ConnectDialog*>(owner) != nullptr) {
         const auto* hosts = owner->findChild<HostsPage*>();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/NeedBar.h"
 
+#include "ui/home/HomeFacts.h"
+
 #include "ui/cluster/StateWords.h"
 
 #include <QEvent>
@@ -67,7 +69,8 @@ NeedBar::NeedBar(const UiContext& context, IsShown isShown, QWidget* parent)
 
 void NeedBar::refresh()
 {
-    const auto& needs = m_context.attention.needs();
+    auto needs = m_context.attention.needs();
+    std::erase_if(needs, std::not_fn(isIssue));
     const auto first =
         std::ranges::find_if(needs, [this](const service::Need& need) { return !m_isShown(need); });
     if (first == needs.end()) {

@@ -9,6 +9,14 @@
 
 namespace quorate::ui {
 
+Pane* PaneStack::Entry::create(QWidget* parent) const
+{
+    Pane* pane = make(parent);
+    pane->setObjectName(name);
+    pane->setProperty(kGuidePageProperty, guidePage);
+    return pane;
+}
+
 PaneStack::PaneStack(QWidget* parent)
     : QStackedWidget(parent)
 {}
@@ -39,8 +47,7 @@ Pane* PaneStack::pane(int index)
     Pane*& made = m_panes[static_cast<size_t>(index)];
     if (made == nullptr) {
         QWidget* place = widget(index);
-        made = entry(index).make(this);
-        made->setObjectName(entry(index).name);
+        made = entry(index).create(this);
         Q_EMIT paneMade(made);
         made->setCluster(m_cluster);
         const bool isShown = currentIndex() == index;

@@ -10,6 +10,9 @@
 
 namespace quorate::ui {
 
+/// The property with which a pane, or a page inside it, names its page of the guide.
+inline constexpr const char* kGuidePageProperty = "guidePage";
+
 /// The window's panes, one per page. Each is created on first use.
 class PaneStack final : public QStackedWidget {
     Q_OBJECT
@@ -19,10 +22,11 @@ public:
         QString name; ///< the pane's object name and lookup key
         QString title;
         std::function<Pane*(QWidget* parent)> make{};
-        QString guidePage{};     ///< what F1 opens: "upgrade"
-        bool worksAlone = false; ///< usable even if no cluster is known
+        QString guidePage{}; ///< what F1 opens: "upgrade"
         /// For a cluster over SSH: whether the pane has anything to show. Empty: always.
         std::function<bool(service::ClusterService&)> hasContent{};
+
+        [[nodiscard]] Pane* create(QWidget* parent) const; ///< with its name and guide page
     };
 
     explicit PaneStack(QWidget* parent = nullptr);

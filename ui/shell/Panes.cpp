@@ -2,7 +2,6 @@
 #include "ui/shell/Panes.h"
 
 #include "core/platform/feature/Certificates.h"
-#include "core/platform/feature/Metering.h"
 #include "core/service/UsageRecorder.h"
 #include "ui/activity/ActivityPane.h"
 #include "ui/certificates/CertificatesPane.h"
@@ -67,16 +66,21 @@ auto paneOfNodes(const UiContext& context, NodeActions& nodes)
 
 std::vector<PaneStack::Entry> allPanes(const UiContext& context, NodeActions& nodes)
 {
-    constexpr bool kWorksAlone = true;
     std::vector<PaneStack::Entry> panes;
     const auto add = [&panes](const char* name, const QString& title, const char* guidePage,
-                              auto make, bool worksAlone = false) {
-        panes.push_back({QLatin1String(name), title, make, QLatin1String(guidePage), worksAlone});
+                              auto make) {
+        panes.push_back({QLatin1String(name), title, make, QLatin1String(guidePage)});
     };
     add("overviewPane", Pane::tr("Overview"), "window", paneOfNodes<OverviewPane>(context, nodes));
     add("nodesPane", Pane::tr("Nodes"), "window", [&context, &nodes](QWidget* parent) {
-        return new NodePages(context, nodes, paneOfNodes<NodesPane>(context, nodes)(parent),
-                             parent);
+        auto* pane =
+            new NodePages(context, nodes, paneOfNodes<NodesPane>(context, nodes)(parent), parent);
+        for (const auto& [name, guide] :
+             {std::pair("backupsPage", "restore"), {"membersPage", "members"}}) {
+            pane->findChild<QWidget*>(QLatin1String(name))
+                ->setProperty(kGuidePageProperty, QString::fromLatin1(guide));
+        }
+        return pane;
     });
     add("upgradePane", Pane::tr("Upgrade"), "upgrade", plainPane<UpgradePane>(context));
     add("productsPane", Pane::tr("Products"), "products", plainPane<ProductsPane>(context));
@@ -84,17 +88,27 @@ std::vector<PaneStack::Entry> allPanes(const UiContext& context, NodeActions& no
         orTasksOn(ProductsPane::hasPages, "services,products,replication,licences");
     if (context.certificates != nullptr) {
         add("certificatesPane", Pane::tr("Certificates"), "certificates",
-            plainPane<CertificatesPane>(context), kWorksAlone);
+            plainPane<CertificatesPane>(context));
         panes.back().hasContent = orTasksOn(isOfferedBy<platform::Certificates>, "certificates");
     }
-    add("meteringPane", Pane::tr("Metering"), "metering", plainPane<MeteringPane>(context),
-        kWorksAlone);
-    panes.back().hasContent = orTasksOn(isOfferedBy<platform::Metering>, "metering");
+    add("activityPane", Pane::tr("Activity"), "window", plainPane<ActivityPane>(context));
+    return panes;
+}
+
+std::vector<PaneStack::Entry> sidePanes(const UiContext& context)
+{
+    std::vector<PaneStack::Entry> panes;
+    if (context.certificates != nullptr) {
+        panes.push_back({QStringLiteral("allCertificatesPane"),
+                         Pane::tr("Certificates of all clusters"),
+                         plainPane<CertificatesPane>(context), QStringLiteral("certificates")});
+    }
+    panes.push_back({QStringLiteral("meteringPane"), Pane::tr("Metering"),
+                     plainPane<MeteringPane>(context), QStringLiteral("metering")});
     if (context.usage != nullptr) { // whether or not that pane is ever opened
         context.usage->setPlace(usagePlace(context));
         context.usage->keepRecording();
     }
-    add("activityPane", Pane::tr("Activity"), "window", plainPane<ActivityPane>(context));
     return panes;
 }
 

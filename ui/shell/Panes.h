@@ -8,5 +8,7 @@ namespace quorate::ui {
 
 /// All panes, in the order of their tabs. Both arguments must outlive them.
 [[nodiscard]] std::vector<PaneStack::Entry> allPanes(const UiContext& context, NodeActions& nodes);
+/// The sidebar's pages for all clusters. They never get a cluster.
+[[nodiscard]] std::vector<PaneStack::Entry> sidePanes(const UiContext& context);
 
 } // namespace quorate::ui

@@ -67,7 +67,8 @@ void SideDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     const double captionWidth = painter->fontMetrics().horizontalAdvance(caption) + 1;
     const Qt::Alignment far = mirrored ? Qt::AlignLeft : Qt::AlignRight;
     const Qt::Alignment near = mirrored ? Qt::AlignRight : Qt::AlignLeft;
-    const double left = glyphRect.right() + pad;
+    const bool hasGlyph = static_cast<Glyph>(index.data(kSideGlyphRole).toInt()) != Glyph::None;
+    const double left = hasGlyph ? glyphRect.right() + pad : glyphRect.left();
     const double below = stacked ? painter->fontMetrics().height() + m_theme.px(3) : 0;
     painter->setPen(m_theme.color(static_cast<Tone>(index.data(kSideCaptionToneRole).toInt())));
     painter->drawText(place(stacked ? QRectF(left, box.bottom() - below - m_theme.px(2),

@@ -2,6 +2,7 @@
 #include "app/sandbox/api/Routes.h"
 
 #include <algorithm>
+#include <set>
 
 // Simulated usage of a practice cluster. Sessions are derived from the time alone, so all nodes
 // agree and nothing is stored.
@@ -11,8 +12,9 @@ namespace {
 
 constexpr int kUsers = 60;
 constexpr int kLicences = 40;
+constexpr int kBusiest = 3;
 constexpr Millis kKept = std::chrono::hours(24);
-constexpr Millis kSlot = std::chrono::minutes(5); ///< a session or two begin in each
+constexpr Millis kSlot = std::chrono::minutes(5); ///< up to kBusiest sessions begin in each
 constexpr Millis kBeat = std::chrono::minutes(10);
 constexpr Millis kLongest = std::chrono::hours(3);
 
@@ -41,6 +43,48 @@ struct Change {
     QJsonObject item{};
 };
 
+struct LicenceRequest {
+    qint64 number = 0;
+    TimePoint start{};
+    TimePoint end{};
+    bool isDenied = false;
+};
+
+/// The office is in UTC. Only its mornings ask for more than there is.
+int requestsIn(qint64 slot)
+{
+    const auto hour = slot * kSlot / std::chrono::hours(1) % 24;
+    if (hour >= 9 && hour < 12) {
+        return kBusiest;
+    }
+    return hour >= 7 && hour < 17 ? 2 : 1;
+}
+
+/// Begins at a midnight. Nobody is denied at night, so every beginning leads to the same result.
+std::vector<LicenceRequest> licenceRequests(TimePoint now)
+{
+    const auto midnight = std::chrono::floor<std::chrono::days>(now - kKept - kLongest);
+    std::vector<LicenceRequest> requests;
+    for (qint64 slot = midnight.time_since_epoch() / kSlot; slot <= now.time_since_epoch() / kSlot;
+         ++slot) {
+        for (int each = 0; each < requestsIn(slot); ++each) {
+            const qint64 number = slot * kBusiest + each;
+            const TimePoint start = TimePoint(slot * kSlot) + Seconds(spread(number, 3, 300));
+            requests.push_back({number, start, start + Seconds(600 + spread(number, 4, 9000))});
+        }
+    }
+    std::ranges::stable_sort(requests, {}, &LicenceRequest::start);
+    std::multiset<TimePoint> ends;
+    for (LicenceRequest& request : requests) {
+        ends.erase(ends.begin(), ends.upper_bound(request.start));
+        request.isDenied = std::ssize(ends) >= kLicences;
+        if (!request.isDenied) {
+            ends.insert(request.end);
+        }
+    }
+    return requests;
+}
+
 /// All session starts and ends within the retention period, in order.
 std::vector<QJsonObject> sessionChanges(TimePoint now, bool openOnly)
 {
@@ -54,12 +98,8 @@ std::vector<QJsonObject> sessionChanges(TimePoint now, bool openOnly)
             changes.push_back({at, std::move(item)});
         }
     };
-    const qint64 last = now.time_since_epoch() / kSlot;
-    for (qint64 slot = last - (kKept + kLongest) / kSlot; slot <= last; ++slot) {
-        for (int each = 0; each <= spread(slot, 2, 2); ++each) {
-            const qint64 number = slot * 2 + each;
-            const TimePoint start = TimePoint(slot * kSlot) + Seconds(spread(number, 3, 300));
-            const TimePoint end = start + Seconds(600 + spread(number, 4, 9000));
+    for (const auto& [number, start, end, isDenied] : licenceRequests(now)) {
+        if (!isDenied) {
             QJsonObject item = personOf(number);
             item.insert(QStringLiteral("start"), toIso(start));
             item.insert(QStringLiteral("end"), QJsonValue::Null);
@@ -82,16 +122,16 @@ std::vector<QJsonObject> sessionChanges(TimePoint now, bool openOnly)
     return items;
 }
 
-/// Simulates a denial every few hours.
 std::vector<QJsonObject> denials(TimePoint now)
 {
     std::vector<QJsonObject> items;
-    const Millis each = std::chrono::hours(5);
-    for (qint64 number = (now - kKept).time_since_epoch() / each + 1;
-         TimePoint(number * each) <= now; ++number) {
+    for (const auto& [number, start, end, isDenied] : licenceRequests(now)) {
+        if (!isDenied || start <= now - kKept || start > now) {
+            continue;
+        }
         QJsonObject item = personOf(number);
         item.insert(QStringLiteral("id"), QString::number(number));
-        item.insert(QStringLiteral("start"), toIso(TimePoint(number * each)));
+        item.insert(QStringLiteral("start"), toIso(start));
         item.insert(QStringLiteral("reason"), QStringLiteral("all %1 in use").arg(kLicences));
         items.push_back(std::move(item));
     }

@@ -71,6 +71,7 @@ struct Cover {
     Sheet summary{};
     std::vector<UsageChart> charts{};
     std::optional<metering::HeatMap> week{};
+    QString weekPool{}; ///< the pool that `week` is about
 };
 /// An A4 document in English with all rows of all sheets. Empty sheets and columns are omitted.
 /// Characters that it cannot display are marked, and explained in the footer of their page.

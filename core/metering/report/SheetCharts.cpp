@@ -144,7 +144,7 @@ void drawCharts(Pages& pages, const std::vector<UsageChart>& charts, const meter
     }
 }
 
-void drawWeek(Pages& pages, const metering::HeatMap& week)
+void drawWeek(Pages& pages, const metering::HeatMap& week, const QString& pool)
 {
     constexpr double kCellHeight = 12;
     constexpr std::size_t kHoursPerLabel = 3;
@@ -156,10 +156,11 @@ void drawWeek(Pages& pages, const metering::HeatMap& week)
         return;
     }
     pages.section(QStringLiteral("Usage by day and hour"), double(week.size() + 3) * kCellHeight);
-    pages.paragraph(QStringLiteral("Average hourly peak of all selected pools. The darkest cell "
-                                   "is %1; white cells have no data.")
-                        .arg(most, 0, 'f', 1),
-                    kNoteFont);
+    pages.paragraph(
+        QStringLiteral(
+            "Average hourly peak of %1. The darkest cell is %2; white cells have no data.")
+            .arg(pool, QString::number(most, 'f', 1)),
+        kNoteFont);
     pages.advance(kGap / 2);
     const std::size_t hours = week.front().size();
     const double width = (pages.width() - kScaleWidth) / double(hours);

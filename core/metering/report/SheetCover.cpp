@@ -26,28 +26,24 @@ Severity severityOf(UsageVerdict::Level level)
     return kByLevel.at(std::size_t(level));
 }
 
-/// The finest period whose bars can be told apart, and its caption.
-std::pair<Period, QString> barPeriod(const metering::PeakTable& hourly)
+Period barPeriod(std::size_t hours)
 {
     constexpr std::size_t kHourlyMax = 8UL * 24;
     constexpr std::size_t kDailyMax = 190UL * 24;
-    if (hourly.periods() <= kHourlyMax) {
-        return {Period::Hour, QStringLiteral("Hourly peak usage.")};
+    if (hours <= kHourlyMax) {
+        return Period::Hour;
     }
-    return hourly.periods() <= kDailyMax
-               ? std::pair(Period::Day, QStringLiteral("Daily peak usage."))
-               : std::pair(Period::Week, QStringLiteral("Weekly peak usage."));
+    return hours <= kDailyMax ? Period::Day : Period::Week;
 }
 
-/// `pool` gives the limit; empty: none. A bar is split where the limit changes.
 std::vector<UsageChart::Bar> barsOf(const UsageReport& report, const metering::Selection& selection,
-                                    Period period, const QString& pool)
+                                    Period period, const PoolUse& use)
 {
     const metering::Usage& usage = report.usage;
     const std::vector<qint64> periods = boundsOf(usage, selection, period, report.zone);
     std::set<qint64> bounds(periods.begin(), periods.end());
     for (const metering::PoolSize& size : usage.pools()) {
-        if (size.pool == pool && !periods.empty()) {
+        if (size.pool == use.pool && !periods.empty()) {
             bounds.insert(std::clamp(size.since, periods.front(), periods.back()));
         }
     }
@@ -57,15 +53,18 @@ std::vector<UsageChart::Bar> barsOf(const UsageReport& report, const metering::S
         const qint64 from = table.bounds[at];
         const qint64 until = table.bounds[at + 1];
         const int peak = usage.isGap(from, until, selection.pools()) ? -1 : int(table.at(at, 1));
-        const int licences = licencesAt(usage, pool, from);
-        bars.push_back({from, until, peak, licences, severityOf(poolState(peak, licences))});
+        const int licences = licencesAt(usage, use.pool, from);
+        const PoolState state = poolState(peak, std::max(licences, use.limitSeen));
+        bars.push_back({from, until, peak, licences, severityOf(state)});
     }
     return bars;
 }
 
-QString legendOf(const std::vector<UsageChart::Bar>& bars)
+QString legendOf(const PoolChart& chart)
 {
-    QString legend;
+    constexpr std::array kByPeriod{"Hourly peak usage.", "Daily peak usage.", "Weekly peak usage."};
+    const std::vector<UsageChart::Bar>& bars = chart.bars;
+    QString legend = QLatin1String(kByPeriod.at(std::size_t(chart.period)));
     const auto add = [&](auto test, const char* text) {
         legend += QLatin1String(std::ranges::any_of(bars, test) ? text : "");
     };
@@ -115,29 +114,42 @@ Sheet poolSummary(const UsageVerdict& verdict)
 
 } // namespace
 
+PoolChart chartOf(const UsageReport& report, const PoolUse& use)
+{
+    metering::Selection selection = report.selection;
+    selection.only[metering::field::Pool] = {use.pool};
+    const metering::PeakTable hourly = totalPeaks(
+        report.usage, selection, boundsOf(report.usage, selection, Period::Hour, report.zone));
+    const Period period = barPeriod(hourly.periods());
+    return {period, barsOf(report, selection, period, use),
+            heatMap(hourly, report.usage, report.zone, {use.pool})};
+}
+
 Cover illustrated(Cover cover, const UsageReport& report, const UsageFacts& facts)
 {
     const std::vector<PoolUse>& pools = facts.verdict.pools;
     cover.severity = severityOf(facts.verdict.level);
     cover.summary = poolSummary(facts.verdict);
-    cover.week = facts.week;
-    const auto period = barPeriod(facts.hourly);
-    const auto add = [&](const QString& title, const metering::Selection& of, const QString& pool) {
-        if (auto bars = barsOf(report, of, period.first, pool); !bars.empty()) {
-            cover.charts.push_back(
-                {title, QString(period.second + legendOf(bars)), std::move(bars)});
+    const auto add = [&cover](const QString& title, const PoolChart& chart) {
+        if (!chart.bars.empty()) {
+            cover.charts.push_back({title, legendOf(chart), chart.bars});
         }
     };
-    metering::Selection selection = report.selection;
-    const bool isFiltered = selection.only.size() > selection.only.count(metering::field::Pool);
-    if (isFiltered && facts.peak > 0) {
-        add(QStringLiteral("Filtered usage"), selection, {});
-    }
+    UsageReport whole = report;
+    whole.selection.only.clear();
+    const auto& only = report.selection.only;
+    const bool isFiltered = only.size() > only.count(metering::field::Pool);
     for (std::size_t at = 0; at < std::min(pools.size(), kChartsMax); ++at) {
-        selection.only = {{metering::field::Pool, {pools[at].pool}}};
         const QString name = pools[at].title().english();
-        add(isFiltered ? QStringLiteral("%1 (whole pool)").arg(name) : name, selection,
-            pools[at].pool);
+        const PoolChart chart = chartOf(report, pools[at]);
+        add(isFiltered ? QStringLiteral("Filtered usage of %1").arg(name) : name, chart);
+        if (isFiltered) {
+            add(QStringLiteral("%1 (whole pool)").arg(name), chartOf(whole, pools[at]));
+        }
+        if (at == 0) {
+            cover.week = chart.week;
+            cover.weekPool = name;
+        }
     }
     if (pools.size() > kChartsMax) {
         cover.lines.append(QStringLiteral("Only the first %1 of the %2 pools have a chart")

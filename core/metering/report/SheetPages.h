@@ -11,6 +11,6 @@ namespace quorate::report::pdf {
 [[nodiscard]] PdfColour colourOf(Severity severity);
 
 void drawCharts(Pages& pages, const std::vector<UsageChart>& charts, const metering::Zone& zone);
-void drawWeek(Pages& pages, const metering::HeatMap& week);
+void drawWeek(Pages& pages, const metering::HeatMap& week, const QString& pool);
 
 } // namespace quorate::report::pdf

@@ -291,7 +291,7 @@ Result<QByteArray> toPdf(const Cover& cover, const std::vector<Sheet>& sheets,
     pdf::putSheet(pages, cover, cover.summary, pdf::columnsOf(cover.summary, zone), zone);
     pdf::drawCharts(pages, cover.charts, zone);
     if (cover.week) {
-        pdf::drawWeek(pages, *cover.week);
+        pdf::drawWeek(pages, *cover.week, cover.weekPool);
     }
     std::vector<std::size_t> shortestFirst(sheets.size());
     std::iota(shortestFirst.begin(), shortestFirst.end(), 0);

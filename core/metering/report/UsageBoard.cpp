@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/metering/report/UsageBoard.h"
 
+#include <QFileInfo>
+
 #include <algorithm>
 
 namespace quorate::report {
 namespace {
 
 using namespace metering;
-
-constexpr std::size_t kStepsMax = 370; ///< more steps could not be told apart
-constexpr int kStepHours[] = {1, 2, 6, 24, 168};
 
 qint64 midnightOf(QDate day, const Zone& zone)
 {
@@ -35,40 +34,6 @@ Selection selectionOf(const Usage& usage, const UsageQuestion& question, const Z
             zone.toUtc((zone.toLocal(last) / kDayMs + 1 - question.days) * kDayMs).time;
     }
     return selection;
-}
-
-int stepHoursFor(std::size_t hours)
-{
-    for (const int step : kStepHours) {
-        if (hours / std::size_t(step) <= kStepsMax) {
-            return step;
-        }
-    }
-    return std::end(kStepHours)[-1];
-}
-
-void addSteps(UsageBoard& board, const Usage& usage, const Zone& zone)
-{
-    const PeakTable& hourly = board.facts.hourly;
-    board.stepHours = stepHoursFor(hourly.periods());
-    const qint64 width = board.stepHours * kHourMs;
-    const QStringList pools = board.selection.pools();
-    qint64 last = -1;
-    for (std::size_t at = 0; at < hourly.periods(); ++at) {
-        const qint64 from = hourly.bounds[at];
-        const qint64 until = hourly.bounds[at + 1];
-        // Use local time, so that six-hour steps, for example, always align with midnight.
-        const qint64 number = zone.toLocal(from) / width;
-        if (board.steps.empty() || number != last) {
-            board.steps.push_back({from, until, -1});
-            last = number;
-        }
-        UsageStep& step = board.steps.back();
-        step.until = until;
-        if (!usage.isGap(from, until, pools)) {
-            step.peak = std::max(step.peak, hourly.groups > 1 ? int(hourly.at(at, 1)) : 0);
-        }
-    }
 }
 
 void addRefusals(UsageBoard& board, const UsageData& data, const Pseudonyms& names)
@@ -123,14 +88,40 @@ Pseudonyms namesFor(const UsageData& data, const UsageQuestion& question)
     return question.isNameless ? data.pseudonyms : Pseudonyms();
 }
 
-Result<UsageBoard> curveOf(const UsageData& data, const UsageQuestion& question, const Zone& zone)
+Result<PoolBoard> poolBoardOf(const UsageData& data, const UsageQuestion& question,
+                              const Zone& zone, const std::optional<PoolUse>& use)
 {
-    const Usage& usage = data.sessions;
-    UsageBoard board{.selection = selectionOf(usage, question, zone)};
-    board.facts.hourly =
-        totalPeaks(usage, board.selection, boundsOf(usage, board.selection, Period::Hour, zone));
-    addSteps(board, usage, zone);
+    const UsageReport asked = reportOn(data, question, zone);
+    PoolBoard board{.selection = asked.selection};
+    if (use) {
+        board.selection.only[field::Pool] = {use->pool};
+        board.chart = chartOf(asked, *use);
+    }
+    const auto groups = group(data.sessions, board.selection, {});
+    if (!groups) {
+        return fail(groups.error());
+    }
+    for (const Activity& of : activity(data.sessions, *groups, board.selection)) {
+        board.sessions += of.sessions;
+    }
     return board;
+}
+
+Text sourceOf(const UsageData& data, const PoolUse& use)
+{
+    if (!PoolKey::from(use.pool).cluster.isEmpty()) {
+        return data.sessions.names().clusterOf(use.pool);
+    }
+    const auto found = data.files.find(use.pool);
+    if (found == data.files.end()) { // earlier releases did not record the pools of a log
+        return use.peak > 0 ? Text::tr("Imported") : Text();
+    }
+    QStringList names;
+    for (const QString& path : found->second) {
+        names.append(QFileInfo(path).fileName());
+    }
+    names.removeDuplicates();
+    return someOf(names);
 }
 
 Result<UsageBoard> boardOf(const UsageData& data, const UsageQuestion& question, const Zone& zone)
@@ -141,7 +132,6 @@ Result<UsageBoard> boardOf(const UsageData& data, const UsageQuestion& question,
         return fail(std::move(facts).error());
     }
     board.facts = *std::move(facts);
-    addSteps(board, data.sessions, zone);
     addRefusals(board, data, namesFor(data, question));
     return board;
 }

@@ -12,10 +12,11 @@ namespace quorate::report {
 /// All usage data. Immutable and shared between threads.
 struct UsageData {
     metering::Usage sessions{};
-    metering::Usage denials{}; ///< shares its name tables with `sessions`
-    qint64 keptDays = 0;       ///< retention of individual sessions; 0: forever
-    Pseudonyms pseudonyms{};   ///< for viewers who must not see names
-    QStringList zones{};       ///< in which the imported files were read
+    metering::Usage denials{};              ///< shares its name tables with `sessions`
+    qint64 keptDays = 0;                    ///< retention of individual sessions; 0: forever
+    Pseudonyms pseudonyms{};                ///< for viewers who must not see names
+    QStringList zones{};                    ///< in which the imported files were read
+    std::map<QString, QStringList> files{}; ///< the paths that were imported, by pool
 };
 using UsageDataPtr = std::shared_ptr<const UsageData>;
 
@@ -30,14 +31,6 @@ struct UsageQuestion {
     int field = metering::field::User;               ///< the field to group usage by
     QStringList unreached{};                         ///< as in UsageReport
     bool operator==(const UsageQuestion&) const = default;
-};
-
-/// A step of the curve.
-struct UsageStep {
-    qint64 from = 0;
-    qint64 until = 0;
-    int peak = 0; ///< -1: no data for this range
-    bool operator==(const UsageStep&) const = default;
 };
 
 /// One user's consecutive attempts for one product.
@@ -58,18 +51,25 @@ struct Refusal {
 struct UsageBoard {
     metering::Selection selection{};
     UsageFacts facts{};
-    std::vector<UsageStep> steps{};
-    int stepHours = 1;
     std::vector<Refusal> refusals{}; ///< newest first, at most kRefusalsMax
 };
 constexpr std::size_t kRefusalsMax = 5000;
 
+/// The details of one pool. Without a pool, it has the sessions of all and no chart.
+struct PoolBoard {
+    metering::Selection selection{};
+    PoolChart chart{};
+    qint64 sessions = 0;
+};
+
 /// The pseudonyms to use, if the question asks for them.
 [[nodiscard]] Pseudonyms namesFor(const UsageData& data, const UsageQuestion& question);
 
-/// Computes only the curve, which is much faster than the whole board.
-[[nodiscard]] Result<UsageBoard> curveOf(const UsageData& data, const UsageQuestion& question,
-                                         const metering::Zone& zone);
+[[nodiscard]] Result<PoolBoard> poolBoardOf(const UsageData& data, const UsageQuestion& question,
+                                            const metering::Zone& zone,
+                                            const std::optional<PoolUse>& use);
+/// The pool's cluster, or the names of its files.
+[[nodiscard]] Text sourceOf(const UsageData& data, const PoolUse& use);
 [[nodiscard]] Result<UsageBoard> boardOf(const UsageData& data, const UsageQuestion& question,
                                          const metering::Zone& zone);
 

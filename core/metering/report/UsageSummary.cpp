@@ -86,6 +86,24 @@ Text whatIfText(qint64 licences, const WhatIf& found)
                      .arg(size, found.refused, found.days);
 }
 
+Text countsText(qint64 sessions, qint64 denials)
+{
+    TextList parts;
+    if (sessions > 0 || denials == 0) {
+        parts.append(Text::tr("%n sessions", "%n session", sessions));
+    }
+    if (denials > 0) {
+        parts.append(Text::tr("%n denials", "%n denial", denials));
+    }
+    return Text::list(parts);
+}
+
+Text practiceLeftOutText()
+{
+    return Text::tr("The pools of practice clusters are left out, because practice data is never "
+                    "mixed with real usage");
+}
+
 Text periodText(const UsageReport& report)
 {
     if (report.usage.isEmpty() && !(report.selection.from && report.selection.until)) {
@@ -109,15 +127,14 @@ Result<UsageFacts> usageFacts(const UsageReport& report, const Usage& denials)
         return fail(verdict.error());
     }
     UsageFacts facts{.pools = *std::move(pools), .verdict = *std::move(verdict)};
-    const auto bounds = [&](Period period) {
-        return boundsOf(usage, report.selection, period, report.zone);
-    };
-    facts.hourly = totalPeaks(usage, report.selection, bounds(Period::Hour));
-    facts.week = heatMap(facts.hourly, usage, report.zone, report.selection.pools());
-    for (std::size_t at = 0; all->size() > 1 && at < facts.hourly.periods(); ++at) {
-        if (facts.hourly.at(at, 1) > facts.peak) {
-            facts.peak = facts.hourly.at(at, 1);
-            facts.peakAt = facts.hourly.bounds[at];
+    facts.hours = boundsOf(usage, report.selection, Period::Hour, report.zone);
+    const PeakTable hourly = facts.verdict.pools.size() == 1
+                                 ? totalPeaks(usage, report.selection, facts.hours)
+                                 : PeakTable();
+    for (std::size_t at = 0; at < hourly.periods(); ++at) {
+        if (hourly.at(at, 1) > facts.peak) {
+            facts.peak = hourly.at(at, 1);
+            facts.peakAt = hourly.bounds[at];
         }
     }
     if (facts.peak > 0) {
@@ -170,13 +187,14 @@ Result<Cover> summary(const UsageReport& report, const UsageFacts& facts, const 
 {
     Cover cover{.title = Text::tr("Usage report"),
                 .lines = facts.verdict.findings + filterLines(report),
-                .headline = headlineFor(facts.verdict.level),
+                .headline = headlineFor(facts.verdict),
                 .period = periodText(report)};
-    if (facts.sessions == 0 || facts.hourly.periods() == 0) {
+    cover.lines.removeAll(cover.headline);
+    if (facts.sessions == 0 || facts.hours.size() < 2) {
         cover.lines.append(Text::tr("No sessions were recorded for this selection"));
         return cover;
     }
-    if (facts.verdict.pools.empty() || facts.needsPeakSentence()) {
+    if (facts.needsPeakSentence()) {
         const QString when = cellText(moment(facts.peakAt), report.zone);
         cover.lines.append(
             facts.available > 0
@@ -185,9 +203,8 @@ Result<Cover> summary(const UsageReport& report, const UsageFacts& facts, const 
     }
     cover.lines.append(Text::tr("The data from %1 to %2 (%3) contains %n sessions",
                                 "The data from %1 to %2 (%3) contains %n session", facts.sessions)
-                           .arg(dayIn(facts.hourly.bounds.front(), report.zone),
-                                dayIn(facts.hourly.bounds.back() - 1, report.zone),
-                                report.zone.name()));
+                           .arg(dayIn(facts.hours.front(), report.zone),
+                                dayIn(facts.hours.back() - 1, report.zone), report.zone.name()));
     if (facts.deleted.until != 0) {
         cover.lines.append(deletedText(facts.deleted, report.zone));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/metering/report/UsageVerdict.h"
 
+#include "core/metering/report/PoolMoments.h"
 #include "core/metering/report/SuspectSessions.h"
 
 #include <algorithm>
@@ -111,6 +112,12 @@ void addPoolFindings(UsageVerdict& verdict, const UsageReport& report)
             verdict.findings << Text::tr(
                 "Some sessions name no product, so they are not counted against "
                 "the limit of any pool");
+        } else if (use.limitSeen > 0) {
+            verdict.findings
+                << Text::tr("The log shows that %1 reached its limit %n times, with %2 in use",
+                            "The log shows that %1 reached its limit %n time, with %2 in use",
+                            use.limitDenials)
+                       .arg(use.title(), use.limitSeen);
         } else if (use.fullestLicences == 0) {
             unknown.append(use.name);
         } else if (use.state() > PoolState::Unknown) {
@@ -278,6 +285,7 @@ Result<std::vector<PoolUse>> poolUses(const UsageReport& report, const Usage& de
         use.isUnassigned = pool.isEmpty() && licences == 0 && groupOf.size() > 1;
         all.push_back(use);
     }
+    addMoments(all, report, denials, {*groups, table, groupOf});
     std::ranges::sort(all, {}, &PoolUse::name);
     return all;
 }
@@ -314,9 +322,7 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
             });
     }
     if (verdict.trueDenials > 0) {
-        verdict.findings.append(Text::tr("%n requests were denied and not granted on retry",
-                                         "%n request was denied and not granted on retry",
-                                         verdict.trueDenials));
+        verdict.findings.append(deniedText(verdict.trueDenials));
     }
     // What puts the figures in doubt comes right after the cause of a bad result.
     const TextList& spellings = verdict.coverage.spellings;

@@ -39,6 +39,12 @@ struct PoolUse {
     bool hasDenials = false; ///< true denials
     /// The sessions without a product, beside real pools. It needs no number of licences.
     bool isUnassigned = false;
+    qint64 peakAt = 0;       ///< the minute in which `peak` was first reached
+    qint64 denied = 0;       ///< requests that were not granted on retry either
+    qint64 limitDenials = 0; ///< those of them that give the limit as their reason
+    int limitSeen = 0;       ///< what these show an unknown limit to be; 0: they do not
+    int daysOut = 0;         ///< on which no licence was left
+    int days = 0;            ///< of the selected time
     [[nodiscard]] PoolState state() const
     {
         return std::max(poolState(fullestPeak, fullestLicences),
@@ -51,7 +57,7 @@ struct PoolUse {
     [[nodiscard]] Text title() const; ///< the name, or a placeholder if it has none
     bool operator==(const PoolUse&) const = default;
 };
-/// "Data incomplete", "Full", or "Full on 2024-03-31" if that was not at the peak.
+/// "Ran out on 4 days", "6 to spare", "No limit known"
 [[nodiscard]] Text statusText(const PoolUse& use);
 /// A cell for the column "state" that `sheet` displays as statusText. Not for JSON or CSV.
 [[nodiscard]] QString statusCell(const PoolUse& use, Sheet& sheet);
@@ -83,7 +89,11 @@ struct UsageVerdict {
     TextList findings{}; ///< whole sentences without the full stop, worst first
 };
 [[nodiscard]] QString toString(UsageVerdict::Level level); ///< "critical"
-[[nodiscard]] Text headlineFor(UsageVerdict::Level level);
+/// Whether there were enough licences, in one sentence: "CAD ran out on 4 of 30 days".
+[[nodiscard]] Text headlineFor(const UsageVerdict& verdict);
+/// The finding that belongs beside the headline; may be empty.
+[[nodiscard]] Text mainFinding(const UsageVerdict& verdict);
+[[nodiscard]] Text deniedText(qint64 trueDenials);
 /// Judges each pool against its own licences. `pools` comes from `poolUses`.
 [[nodiscard]] Result<UsageVerdict> verdictOf(const UsageReport& report,
                                              const metering::Usage& denials,

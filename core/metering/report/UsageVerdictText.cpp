@@ -3,6 +3,7 @@
 #include "core/metering/report/Sheet.h"
 #include "core/metering/report/UsageVerdict.h"
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <map>
@@ -45,41 +46,89 @@ QString toString(UsageVerdict::Level level)
     return QString::fromLatin1(kWords.at(std::size_t(level)));
 }
 
-Text headlineFor(UsageVerdict::Level level)
+Text deniedText(qint64 trueDenials)
 {
-    switch (level) {
-    case UsageVerdict::Level::Good: return Text::tr("Usage stayed within the limits");
-    case UsageVerdict::Level::Unknown:
-        return Text::tr("The data does not show whether usage stayed within the limits");
-    case UsageVerdict::Level::Warning: return Text::tr("Warning: usage came close to a limit");
-    case UsageVerdict::Level::Critical: break;
+    return Text::tr("%n requests were denied and not granted on retry",
+                    "%n request was denied and not granted on retry", trueDenials);
+}
+
+Text headlineFor(const UsageVerdict& verdict)
+{
+    QStringList out;
+    QStringList unknown;
+    for (const PoolUse& use : verdict.pools) {
+        if (use.daysOut > 0) {
+            out.append(use.name);
+        } else if (use.fullestLicences == 0 && !use.isUnassigned) {
+            unknown.append(use.name);
+        }
     }
-    return Text::tr("Critical: usage reached a limit");
+    if (out.size() > 1) {
+        return Text::tr("%1 pools ran out: %2").arg(out.size(), someOf(out));
+    }
+    if (!out.isEmpty()) {
+        const PoolUse& use = *std::ranges::max_element(verdict.pools, {}, &PoolUse::daysOut);
+        return use.daysExceeded > 0
+                   ? Text::tr("%1 exceeded its limit on %2 of %n days",
+                              "%1 exceeded its limit on %2 of %n day", use.days)
+                         .arg(use.title(), use.daysExceeded)
+                   : Text::tr("%1 ran out on %2 of %n days", "%1 ran out on %2 of %n day", use.days)
+                         .arg(use.title(), use.daysOut);
+    }
+    if (verdict.trueDenials > 0) {
+        return deniedText(verdict.trueDenials);
+    }
+    if (!verdict.pools.empty() && verdict.pools.front().state() == PoolState::NearlyFull) {
+        const PoolUse& use = verdict.pools.front();
+        return Text::tr("%1 came close to its limit, with %2 of %3 in use")
+            .arg(use.title(), use.fullestPeak, use.fullestLicences);
+    }
+    if (!unknown.isEmpty()) {
+        return Text::tr("The limit is unknown for %1").arg(someOf(unknown));
+    }
+    return verdict.level == UsageVerdict::Level::Good
+               ? Text::tr("Usage stayed within the limits")
+               : Text::tr("The data does not show whether usage stayed within the limits");
+}
+
+Text mainFinding(const UsageVerdict& verdict)
+{
+    const Text headline = headlineFor(verdict);
+    if (verdict.trueDenials > 0 && headline != deniedText(verdict.trueDenials)) {
+        return deniedText(verdict.trueDenials);
+    }
+    if (!verdict.coverage.warnings.isEmpty()) {
+        return verdict.coverage.warnings.front();
+    }
+    const Text first = verdict.findings.value(0);
+    return verdict.level == UsageVerdict::Level::Unknown && first != headline ? first : Text();
 }
 
 Text PoolUse::title() const { return name.isEmpty() ? namelessPool() : Text(name); }
 
 Text statusText(const PoolUse& use)
 {
+    if (use.daysExceeded > 0) {
+        return Text::tr("Exceeded on %n days", "Exceeded on %n day", use.daysExceeded);
+    }
+    if (use.daysOut > 0) {
+        return Text::tr("Ran out on %n days", "Ran out on %n day", use.daysOut);
+    }
+    if (use.hasDenials) {
+        return Text::tr("Requests denied");
+    }
+    if (use.peak == 0) {
+        return Text::tr("No usage recorded");
+    }
+    if (use.isUnassigned) {
+        return Text::tr("Not in a pool");
+    }
     if (use.state() == PoolState::Unknown) {
-        if (use.isUnassigned) {
-            return Text::tr("Not in a pool");
-        }
-        if (use.licences == 0) {
-            return Text::tr("Size unknown");
-        }
-        return use.hasDenials ? Text::tr("Requests denied") : Text::tr("Data incomplete");
+        return use.licences == 0 ? Text::tr("No limit known") : Text::tr("Data incomplete");
     }
-    if (use.state() == PoolState::Enough || use.isFullestAtPeak()) {
-        return stateText(use.state());
-    }
-    if (use.state() == PoolState::Full) {
-        //: %1 is a date.
-        return Text::tr("Full on %1").arg(use.fullestDay);
-    }
-    return (use.state() == PoolState::Exceeded ? Text::tr("Exceeded on %1")
-                                               : Text::tr("Nearly full on %1"))
-        .arg(use.fullestDay);
+    const int spare = use.fullestLicences - use.fullestPeak;
+    return use.state() == PoolState::Enough ? Text::tr("%1 to spare").arg(spare)
+                                            : Text::tr("Only %1 to spare").arg(spare);
 }
 
 QString statusCell(const PoolUse& use, Sheet& sheet)

@@ -14,6 +14,7 @@ namespace {
 
 /// Imports are facts, so that undoing one forgets it.
 constexpr QStringView kImportPrefix = u"import/";
+constexpr QStringView kPoolFilePrefix = u"pool-file/";
 /// A zone is stored beside the columns, under a header that earlier releases never look up.
 constexpr QStringView kZoneHeadPrefix = u"\nzone\n";
 constexpr qint64 kFingerprintBytes = 1 << 20; ///< with the size, enough to tell files apart
@@ -23,6 +24,29 @@ QString importFact(const PastImport& import)
     const QJsonArray parts{import.path, import.fingerprint, import.start, import.settings};
     return kImportPrefix.toString()
            + QString::fromUtf8(QJsonDocument(parts).toJson(QJsonDocument::Compact));
+}
+
+QString poolFileFact(const QString& pool, const QString& path)
+{
+    return kPoolFilePrefix.toString()
+           + QString::fromUtf8(
+               QJsonDocument(QJsonArray{pool, path}).toJson(QJsonDocument::Compact));
+}
+
+Result<std::map<QString, QStringList>> poolFiles(UsageDatabase& database)
+{
+    auto facts = database.query(QStringLiteral("SELECT name FROM meter_facts WHERE name LIKE ?"),
+                                {QString(kPoolFilePrefix.toString() + u'%')});
+    if (!facts) {
+        return fail(std::move(facts).error());
+    }
+    std::map<QString, QStringList> files;
+    while (facts->next()) {
+        const QString fact = facts->value(0).toString().mid(kPoolFilePrefix.size());
+        const QJsonArray parts = QJsonDocument::fromJson(fact.toUtf8()).array();
+        files[parts.at(0).toString()].append(parts.at(1).toString());
+    }
+    return files;
 }
 
 qint64 earliestIn(const metering::Reading& reading)
@@ -220,10 +244,30 @@ Result<ImportMemory> importMemory(UsageDatabase& database)
         memory.zones[zones->value(0).toString().mid(kZoneHeadPrefix.size())] =
             zones->value(1).toString();
     }
+    auto files = poolFiles(database);
+    if (!files) {
+        return fail(std::move(files).error());
+    }
+    memory.files = *std::move(files);
     return exportRows(database).map([&memory](std::vector<ExportRows> exports) {
         memory.exports = std::move(exports);
         return memory;
     });
+}
+
+Result<void> forgetFilesOf(UsageDatabase& database, const QString& pool)
+{
+    auto files = poolFiles(database);
+    if (!files) {
+        return fail(std::move(files).error());
+    }
+    Result<void> done;
+    for (const QString& path : (*files)[pool]) {
+        done = done ? database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"),
+                                   {poolFileFact(pool, path)})
+                    : done;
+    }
+    return done;
 }
 
 Result<void> rememberImport(UsageDatabase& database, const FileImport& import,
@@ -248,6 +292,12 @@ Result<void> rememberImport(UsageDatabase& database, const FileImport& import,
     }
     run(QStringLiteral("INSERT INTO meter_facts (name, value) VALUES (?, 1)"),
         {importFact(import.file)});
+    const metering::NameTable& pools = reading.names.tables[metering::field::Pool];
+    for (quint32 id = 1; id < pools.size(); ++id) {
+        run(QStringLiteral("INSERT INTO meter_facts (name, value) VALUES (?, 1) ON CONFLICT (name) "
+                           "DO NOTHING"),
+            {poolFileFact(pools.text(id), import.file.path)});
+    }
     if (!reading.zone.isEmpty()) {
         run(QStringLiteral("INSERT INTO meter_columns (head, place, name, source) VALUES (?, -1, "
                            "'zone', ?) ON CONFLICT (head, place) DO UPDATE SET source = "

@@ -29,6 +29,7 @@ struct ImportMemory {
     std::vector<PastImport> imports{};
     std::map<QString, QString> zones{}; ///< the last one used, by header; logs have an empty header
     std::vector<ExportRows> exports{};
+    std::map<QString, QStringList> files{}; ///< the paths that named each pool
 
     /// The import of this file, or else of an earlier version of it. Null if there is none.
     [[nodiscard]] const PastImport* find(const PastImport& file) const;
@@ -56,6 +57,8 @@ struct FileImport {
 };
 
 [[nodiscard]] Result<ImportMemory> importMemory(UsageDatabase& database);
+/// For a pool whose usage was deleted.
+[[nodiscard]] Result<void> forgetFilesOf(UsageDatabase& database, const QString& pool);
 /// Call it inside a transaction.
 [[nodiscard]] Result<void> rememberImport(UsageDatabase& database, const FileImport& import,
                                           const metering::Reading& reading);

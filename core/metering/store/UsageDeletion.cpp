@@ -10,6 +10,7 @@
 #include "core/metering/Usage.h"
 #include "core/metering/Zone.h"
 #include "core/metering/store/ExportRows.h"
+#include "core/metering/store/PastImports.h"
 #include "core/metering/store/UsageDatabase.h"
 #include "core/metering/store/UsageDays.h"
 #include "core/metering/store/UsageNames.h"
@@ -224,6 +225,7 @@ Result<void> deletePoolUsage(UsageDatabase& database, const QString& pool)
         }
         done = done ? UsageSources(database, table).forgetPool(pool, remaining) : done;
         done = done ? forgetExportRows(database, pool) : done;
+        done = done ? forgetFilesOf(database, pool) : done;
         done = done ? table.forgetNames(UINT32_MAX, UINT32_MAX, pool) : done;
         return done ? recordDeletion(database, pool) : done;
     };

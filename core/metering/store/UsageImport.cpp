@@ -145,9 +145,13 @@ Result<UsageAdded> UsageImport::add(const metering::Reading& reading, UsageUndo*
 {
     UsageAdded added;
     auto done = m_database.inTransaction([&]() -> Result<void> {
+        const QString practice =
+            QStringLiteral("SELECT value FROM meter_facts WHERE name = 'practice'");
+        const bool hadPractice = m_database.number(practice).value_or(0) != 0;
         if (const auto admitted = m_sources.admit(reading); !admitted || !*admitted) {
             return admitted.map([](bool) {});
         }
+        added.hasRemovedPractice = hadPractice && m_database.number(practice).value_or(1) == 0;
         const auto import = [&] {
             const auto merged = merge(reading, file, added);
             return merged && file != nullptr ? rememberImport(m_database, *file, reading) : merged;

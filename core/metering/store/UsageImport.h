@@ -18,6 +18,7 @@ struct UsageAdded {
     metering::MergeCounts denials{};
     qint64 late = 0; ///< skipped: they ended in the period already reduced to sums
     OldRows old{};
+    bool hasRemovedPractice = false; ///< real usage has replaced that of practice clusters
 };
 
 /// Merges a reading into what is stored, in one transaction.

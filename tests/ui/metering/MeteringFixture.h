@@ -5,6 +5,8 @@
 
 #include "tests/fixtures/FixtureUsage.h"
 #include "tests/support/TempDir.h"
+#include "ui/common/widget/HeadlineBar.h"
+#include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/metering/ImportDialog.h"
 #include "ui/metering/MeteringPane.h"
@@ -107,7 +109,19 @@ protected:
                     && file.open(QIODevice::ReadOnly));
         return QString::fromUtf8(file.readAll());
     }
-    QString headline() { return find<NoticeBar>("usageHeadline").text(); }
+    /// Unfolds the sessions and groups them.
+    void groupBy(const char* title)
+    {
+        pane->focusFilter();
+        QMenu* menu = find<QPushButton>("groupButton").menu();
+        Q_EMIT menu->aboutToShow();
+        const QList<QAction*> items = menu->actions();
+        const auto item = std::ranges::find(items, text(title), &QAction::text);
+        ASSERT_NE(item, items.end()) << title;
+        (*item)->trigger();
+    }
+    QString headline() { return find<HeadlineBar>("usageHeadline").text(); }
+    QString findings() { return find<TextLabel>("usageFindings").text(); }
 
     Theme theme;
     DialogsFake dialogs;

@@ -8,29 +8,83 @@
 #include "ui/metering/PeakChart.h"
 #include "ui/metering/PoolDialog.h"
 #include "ui/metering/SessionTable.h"
+#include "ui/metering/WeekMap.h"
 
 #include <QComboBox>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
 #include <QSettings>
-#include <QTabBar>
+#include <QTest>
 #include <QtCharts/QCategoryAxis>
 
 namespace quorate::ui {
 namespace {
 
+QString poolCell(const QWidget& pane, int row, const char* column)
+{
+    const TableProxy* rows = pane.findChild<TableView*>(text("poolTable"))->proxy();
+    return rows->index(row, qobject_cast<TableModel*>(rows->sourceModel())->columnOf(text(column)))
+        .data()
+        .toString();
+}
+
+TEST_F(Metering, OffersTheLimitThatALogShowsAndNamesEachPoolsSource)
+{
+    context.home = home.path();
+    open({.days = 0});
+    preview("usage.csv", "user,product,start,end\na,CAD,2026-03-01 09:00,2026-03-01 10:00\n");
+    confirmImport(1);
+    preview("v.log",
+            "1:00:00 (lmgrd) TIMESTAMP 3/1/2026\n2:00:00 (v) OUT: \"P\" a@w\n"
+            "3:00:00 (v) DENIED: \"P\" c@w  (Licensed number of users already reached. (-4,342))\n"
+            "4:00:00 (v) IN: \"P\" a@w\n");
+    EXPECT_TRUE(find<NoticeBar>("importNotice").text().contains(text("1 session and 1 denial")));
+    confirmImport(2);
+    EXPECT_TRUE(find<NoticeBar>("meteringNotice").text().contains(text("1 session and 1 denial")));
+    EXPECT_EQ(poolCell(*pane, 0, "state"), text("Ran out on 1 day"));
+    EXPECT_EQ(poolCell(*pane, 0, "source"), text("v.log"));
+    EXPECT_EQ(poolCell(*pane, 0, "edit"), text("Set to 1"));
+    EXPECT_EQ(poolCell(*pane, 1, "state"), text("No limit known"));
+    EXPECT_EQ(poolCell(*pane, 1, "source"), text("usage.csv"));
+
+    auto& pools = find<TableView>("poolTable");
+    const QPoint before = pools.mapTo(pane.get(), QPoint());
+    const int edit =
+        qobject_cast<TableModel*>(pools.proxy()->sourceModel())->columnOf(text("edit"));
+    QTest::mouseClick(pools.viewport(), Qt::LeftButton, {},
+                      pools.visualRect(pools.proxy()->index(0, edit)).center());
+    settle();
+    EXPECT_EQ(pools.mapTo(pane.get(), QPoint()), before);
+    EXPECT_EQ(find<TextLabel>("chartTitle").text(), text("P: hourly peak"));
+    ASSERT_NE(pane->findChild<PoolDialog*>(), nullptr);
+    EXPECT_FALSE(find<QWidget>("poolVersionEdit").isVisible());
+    find<QAbstractButton>("setPoolButton").click();
+    EXPECT_TRUE(test::waitUntil([this] { return poolCell(*pane, 0, "licences") == u"1"; }));
+}
+
+TEST_F(Metering, NamesOnlyTheStretchAroundTheBusiestHour)
+{
+    metering::HeatMap week{};
+    week[4][23] = week[5][0] = 9;
+    week[4][22] = 10;
+    WeekMap map(theme);
+    map.setWeek(week, 10);
+    EXPECT_EQ(map.busiestText(), text("Busiest: Fri, 22:00 to 24:00."));
+}
+
 TEST_F(Metering, SaysThePeakAndWhoWasTurnedAway)
 {
     open({.days = 6, .peak = 115, .until = clock.now()});
-    EXPECT_TRUE(headline().startsWith(
-        text("Critical: usage reached a limit. Terminal emulator, production was full on ")))
+    EXPECT_TRUE(headline().startsWith(text("Terminal emulator, production ran out on ")))
         << headline().toStdString();
-    EXPECT_TRUE(headline().contains(text(", with all 100 in use. ")));
+    EXPECT_TRUE(findings().contains(text(", with all 100 in use.")));
     EXPECT_EQ(pane->controller().board().facts.available, 0) << "two pools are not added up";
-    EXPECT_TRUE(std::ranges::any_of(pane->findChildren<TextLabel*>(), [](const TextLabel* label) {
-        return label->text().endsWith(text("Total of 2 pools"));
-    }));
+    EXPECT_EQ(find<TextLabel>("chartTitle").text(),
+              text("Terminal emulator, production: hourly peak"));
+    EXPECT_EQ(
+        std::ranges::max(pane->controller().poolBoard().chart.bars, {}, &PeakChart::Bar::peak).peak,
+        100);
     EXPECT_GT(pane->controller().board().facts.verdict.trueDenials, 0);
     EXPECT_GT(find<TableView>("refusalTable").proxy()->rowCount(), 0);
     EXPECT_TRUE(find<PeakChart>("peakChart").textAlternative().contains(text("Highest")));
@@ -39,23 +93,23 @@ TEST_F(Metering, SaysThePeakAndWhoWasTurnedAway)
     question.only[metering::field::Pool] = {text("CAD")};
     pane->controller().ask(question);
     settle();
-    EXPECT_TRUE(headline().startsWith(text("Usage stayed within the limits. Usage peaked at 2")))
-        << headline().toStdString();
+    EXPECT_TRUE(headline() == text("Usage stayed within the limits.")) << headline().toStdString();
     EXPECT_EQ(find<TableView>("refusalTable").proxy()->rowCount(), 0);
 }
 
 TEST_F(Metering, DrawsAGapAsAGap)
 {
     open({.days = 26, .gapFrom = 12, .until = clock.now()});
-    const auto& steps = pane->controller().board().steps;
-    EXPECT_GT(std::ranges::count(steps, -1, &report::UsageStep::peak), 10);
+    const auto& steps = pane->controller().poolBoard().chart.bars;
+    EXPECT_GE(std::ranges::count(steps, -1, &PeakChart::Bar::peak), 9) << "whole days";
     EXPECT_TRUE(find<PeakChart>("peakChart").textAlternative().contains(text("No data from")));
 }
 
 TEST_F(Metering, LeadsFromAPoolToItsSessionsToAUser)
 {
     open({.days = 5, .until = clock.now()});
-    Q_EMIT find<TableView>("poolTable").idActivated(text("CAD"));
+    find<TableView>("poolTable").selectId(text("CAD"));
+    pane->focusFilter();
     auto& table = *pane->findChild<SessionTable*>();
     ASSERT_TRUE(test::waitUntil([&] { return table.model().rowCount() > 0; }));
     const int all = table.model().rowCount();
@@ -74,11 +128,11 @@ TEST_F(Metering, AsksForTheLicencesOfOnePoolAndTakesOnlyANumber)
     auto& pools = find<TableView>("poolTable");
     ASSERT_GT(pools.proxy()->rowCount(), 1);
     pools.selectAll();
-    find<QAbstractButton>("editPoolButton").click();
+    find<QAction>("editPoolAction").trigger();
     EXPECT_EQ(pane->findChild<PoolDialog*>(), nullptr) << "of which pool?";
     const QString pool = pools.proxy()->index(0, 0).data(IdRole).toString();
     pools.selectId(pool);
-    find<QAbstractButton>("editPoolButton").click();
+    find<QAction>("editPoolAction").trigger();
     EXPECT_TRUE(find<PoolDialog>("poolDialog").windowTitle().contains(pool));
     const auto& set = find<QAbstractButton>("setPoolButton");
     const auto meaning = [this] { return find<TextLabel>("poolMeaning").text(); };
@@ -108,7 +162,7 @@ TEST_F(Metering, TakesFilesInAndKeepsThem)
         find<NoticeBar>("importNotice")
             .text()
             .startsWith(text(
-                "1 row can be imported. 2 rows will be rejected. The file has no time zone, so")));
+                "The file has 1 session. 2 rows will be rejected. The file has no time zone, so")));
     EXPECT_EQ(find<TableView>("importRejected").proxy()->rowCount(), 2);
     EXPECT_FALSE(pane->controller().hasData()) << "a preview stores nothing";
     pick("importZoneCombo", find<QComboBox>("importZoneCombo").findText(text("Asia/Tokyo")));
@@ -118,14 +172,12 @@ TEST_F(Metering, TakesFilesInAndKeepsThem)
     EXPECT_EQ(pane->controller().data()->sessions.sessions().start(0) % metering::kDayMs, 0)
         << "09:00 in Tokyo";
     EXPECT_EQ(pane->controller().board().facts.peak, 1U);
-    EXPECT_EQ(find<NoticeBar>("importResult").text(),
-              text("1 record was added. 2 rows were rejected."));
+    EXPECT_EQ(find<NoticeBar>("meteringNotice").text(),
+              text("Imported 1 session. 2 rows were rejected."));
     EXPECT_TRUE(headline().contains(text("2 rows of \"usage.csv\" could not be imported")));
-    auto* showRejected = find<NoticeBar>("usageHeadline").findChild<QPushButton*>();
-    EXPECT_EQ(std::ranges::count_if(pane->findChildren<NoticeBar*>(Qt::FindDirectChildrenOnly),
-                                    &QWidget::isVisible),
-              1)
-        << "besides the headline";
+    find<QAbstractButton>("findingsFold").click();
+    auto* showRejected = &find<QPushButton>("rejectedRowsButton");
+    EXPECT_EQ(std::ranges::count_if(pane->findChildren<NoticeBar*>(), &QWidget::isVisible), 1);
     showRejected->click();
     ASSERT_EQ(dialogs.messages.size(), 1U);
     ASSERT_EQ(dialogs.messages[0].table.rows.size(), 2U);
@@ -148,11 +200,11 @@ TEST_F(Metering, UndoesTheLastImport)
     preview("more.csv", "user,product,start,end\nx,P,2025-04-01 01:00,2025-04-01 02:00\n");
     confirmImport(11);
     EXPECT_EQ(pane->controller().board().facts.peak, 5U);
-    auto& notice = find<NoticeBar>("importResult");
+    auto& notice = find<NoticeBar>("meteringNotice");
     EXPECT_EQ(notice.findChild<QPushButton*>()->text(), text("Undo import"));
     notice.findChild<QPushButton*>()->click();
     ASSERT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.peak == 4; }));
-    EXPECT_FALSE(notice.isVisible());
+    EXPECT_FALSE(notice.findChild<QPushButton*>()->isVisible());
     EXPECT_EQ(find<NoticeBar>("meteringNotice").text(), text("The import was undone."));
     EXPECT_FALSE(pane->controller().canUndoImport());
 }
@@ -177,7 +229,7 @@ TEST_F(Metering, ShowsCodesInsteadOfNamesEverywhere)
     confirmImport(2);
     choose("peopleMenu", 0);
     settle();
-    find<QTabBar>("usageTabs").setCurrentIndex(2);
+    pane->focusFilter();
     const auto& sessions = pane->findChild<SessionTable*>()->model();
     ASSERT_TRUE(test::waitUntil([&] {
         return sessions.rowCount() == 2
@@ -185,7 +237,7 @@ TEST_F(Metering, ShowsCodesInsteadOfNamesEverywhere)
     }));
     EXPECT_TRUE(sessions.index(0, 2).data().toString().startsWith(text("machine ")));
 
-    find<QTabBar>("usageTabs").setCurrentIndex(3);
+    groupBy("User");
     auto& users = find<TableView>("useTable");
     ASSERT_TRUE(test::waitUntil([&] { return users.proxy()->rowCount() == 2; }));
     const QString code = users.proxy()->index(0, 0).data(IdRole).toString();
@@ -193,7 +245,7 @@ TEST_F(Metering, ShowsCodesInsteadOfNamesEverywhere)
     Q_EMIT users.idActivated(code);
     settle();
     EXPECT_EQ(pane->controller().board().facts.sessions, 1) << "a code leads to its sessions";
-    EXPECT_EQ(find<QAbstractButton>("filterButton").text(), code);
+    EXPECT_EQ(find<QAbstractButton>("filterButton").text(), text("Filter: ") + code);
     const QString file = home.path(text("use.pdf"));
     dialogs.fileAnswers.push_back(file);
     find<QAbstractButton>("pdfButton").click();
@@ -207,7 +259,7 @@ TEST_F(Metering, SaysSinceWhenThereAreOnlySums)
     preview("u.csv", "user,product,start,end\nanna,P,2020-03-01 09:00,2020-03-01 "
                      "10:00\nbert,P,2020-03-01 09:00,2020-03-01 10:00\n");
     confirmImport(2);
-    EXPECT_FALSE(find<QWidget>("deletedUsage").isVisible());
+    EXPECT_FALSE(find<QWidget>("usageNotes").isVisible());
     QMenu* privacy = &find<QMenu>("peopleMenu");
     Q_EMIT privacy->aboutToShow();
     const auto* retention = privacy->findChild<QMenu*>();
@@ -219,7 +271,7 @@ TEST_F(Metering, SaysSinceWhenThereAreOnlySums)
     retention->actions().at(1)->trigger();
     ASSERT_TRUE(test::waitUntil([&] { return pane->controller().data()->keptDays == 90; }));
     settle();
-    EXPECT_TRUE(find<QWidget>("deletedUsage").isVisible());
+    EXPECT_TRUE(find<QWidget>("usageNotes").isVisible());
     EXPECT_EQ(pane->controller().board().facts.peak, 2U);
     EXPECT_EQ(pane->controller().data()->sessions.sessions().size(), 0U);
 }
@@ -274,14 +326,13 @@ TEST_F(Metering, AnswersForLastMarchAndForNothingBesideIt)
     ranges->findChild<QMenu*>()->actions().at(1)->trigger();
     settle();
     EXPECT_EQ(find<QPushButton>("rangeButton").text(), text("March 2025"));
-    EXPECT_TRUE(headline().contains(text("Usage peaked at 2 on Monday 31 March 2025")))
-        << headline().toStdString();
+    EXPECT_EQ(find<TextLabel>("rangeDates").text(), text("1 Mar 2025 to 31 Mar 2025"));
+    EXPECT_EQ(poolCell(*pane, 0, "reached"), text("31 Mar 2025, 00:00"));
     EXPECT_EQ(pane->controller().board().facts.sessions, 3);
     EXPECT_EQ(pane->controller().board().facts.pools.at(0).peak, 2);
     EXPECT_EQ(exported(4), text("host,users,sessions,hours,peak\r\nh,2,3,69,2\r\n"));
 
-    find<QTabBar>("usageTabs").setCurrentIndex(6);
-    choose("groupButton", 2); // the first and the last week reach into other months
+    groupBy("Week"); // the first and the last week reach into other months
     const auto* peaks = find<TableView>("peakTable").proxy();
     ASSERT_TRUE(test::waitUntil([&] { return peaks->rowCount() == 2; }));
     EXPECT_EQ(peaks->index(0, 2).data().toString(), text("2025-02-24 00:00"));
@@ -316,7 +367,7 @@ TEST_F(Metering, MarksPeaksAboveTheLicences)
 {
     openThreeMonths();
     pane->controller().setPool({}, {{text("P"), 0, 3}}, {.pool = text("P")});
-    find<QTabBar>("usageTabs").setCurrentIndex(6);
+    groupBy("Day");
     const auto* peaks = find<TableView>("peakTable").proxy();
     ASSERT_TRUE(test::waitUntil([&] { return peaks->index(1, 5).data() == text("Exceeded"); }));
     EXPECT_EQ(peaks->index(0, 5).data().toString(), QString());
@@ -348,14 +399,14 @@ TEST_F(Metering, ShowsNewLicencesAtOnceAndTheOldOnesForTheirTime)
     ASSERT_TRUE(test::waitUntil([&] {
         return controller.isWhole() && controller.board().facts.pools.at(0).licences == 9;
     }));
-    EXPECT_TRUE(headline().contains(text("full on 2025-04-01, with all 4 in use")))
-        << headline().toStdString();
-    EXPECT_FALSE(headline().contains(text("peaked"))) << "it would repeat the figure";
+    EXPECT_TRUE(findings().contains(text("full on 2025-04-01, with all 4 in use")))
+        << findings().toStdString();
+    EXPECT_FALSE(findings().contains(text("peaked"))) << "it would repeat the figure";
     controller.filterBy(metering::field::User, text("u0"));
     settle();
     EXPECT_EQ(controller.board().facts.pools.at(0).peak, 4)
         << "one user does not make a pool enough";
-    EXPECT_TRUE(headline().endsWith(text("matches the filter is counted.")));
+    EXPECT_TRUE(findings().endsWith(text("matches the filter is counted.")));
 }
 
 TEST_F(Metering, CorrectsAndRemovesLicenceCountsOfThePast)
@@ -367,7 +418,7 @@ TEST_F(Metering, CorrectsAndRemovesLicenceCountsOfThePast)
     const auto edit = [this] {
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         find<TableView>("poolTable").selectId(text("P"));
-        find<QAbstractButton>("editPoolButton").click();
+        find<QAction>("editPoolAction").trigger();
     };
     const auto save = [this](int licencesAtPeak) {
         find<QAbstractButton>("setPoolButton").click();
@@ -405,12 +456,12 @@ TEST_F(Metering, ShowsMonthsTimesAndAxesInTheChosenZoneAndRemembersIt)
     preview("u.csv", "user,product,start,end\na,P,2025-03-01T00:00Z,2025-03-01T01:00Z\n"
                      "b,P,2025-03-31T20:00Z,2025-03-31T21:00Z\nc,P,2025-04-09T09:00Z,\n");
     confirmImport(3);
-    choose("zoneButton", 1);
+    choose("zoneMenu", 1);
     find<QComboBox>("zoneCombo").setCurrentText(text("Asia/Tokyo"));
     find<QAbstractButton>("useZoneButton").click();
     pane->controller().ask({.first = QDate(2025, 4, 1), .last = QDate(2025, 4, 30)});
     settle();
-    EXPECT_TRUE(headline().contains(text("1 April 2025, 05:00"))) << headline().toStdString();
+    EXPECT_EQ(poolCell(*pane, 0, "reached"), text("1 Apr 2025, 05:00"));
     const QChart* chart = find<PeakChart>("peakChart").chart();
     auto* times = qobject_cast<QCategoryAxis*>(chart->axes(Qt::Horizontal).at(0));
     ASSERT_NE(times, nullptr);
@@ -421,12 +472,12 @@ TEST_F(Metering, ShowsMonthsTimesAndAxesInTheChosenZoneAndRemembersIt)
     EXPECT_EQ(counts->min(), 0);
     EXPECT_GT(counts->max(), 1);
     EXPECT_EQ(counts->tickInterval(), 1) << "licences are whole";
-    find<QTabBar>("usageTabs").setCurrentIndex(2);
+    pane->focusFilter();
     const auto& sessions = pane->findChild<SessionTable*>()->model();
     ASSERT_TRUE(test::waitUntil([&] { return sessions.rowCount() == 2; }));
     EXPECT_EQ(sessions.index(1, 0).data().toString(), text("2025-04-01 05:00"));
     open({.days = 0});
-    EXPECT_EQ(find<QPushButton>("zoneButton").text(), text("Asia/Tokyo"));
+    EXPECT_EQ(pane->controller().zone().name(), text("Asia/Tokyo"));
     pane.reset(); // before its settings
 }
 

@@ -75,5 +75,42 @@ TEST_F(Metering, TheWindowRecordsWhileNeitherTheTabNorTheClusterIsOpen)
     EXPECT_TRUE(test::waitUntil([&] { return shown.board().facts.verdict.coverage.isIncomplete; }));
 }
 
+TEST_F(Metering, AClustersLinkSelectsItsPoolAndAPracticeClusterSaysWhyItHasNone)
+{
+    OneSession source(clock);
+    auto& cluster = clusters.at(0);
+    cluster.offline().usage = &source;
+    service::UsageRecorder recorder(clusters, clock);
+    context.home = home.path();
+    context.usage = &recorder;
+    MainWindow window(context);
+    window.show();
+    window.links().followLink(text("page:meteringPane"));
+    MeteringController& shown = window.findChild<MeteringPane*>()->controller();
+    const auto settlesWith = [&shown](std::size_t pools) {
+        return test::waitUntil(
+            [&] { return shown.isWhole() && shown.board().facts.pools.size() == pools; });
+    };
+    shown.importFile(home.write(text("u.csv"), "user,product,start,end\na,CAD,2020-03-01 09:00,\n"),
+                     {});
+    ASSERT_TRUE(settlesWith(1));
+    service::ClusterStatus status = *cluster.status();
+    cluster.setStatus(status);
+    ASSERT_TRUE(settlesWith(2));
+    EXPECT_EQ(shown.shownPool().value_or(report::PoolUse()).name, text("CAD"));
+    window.showCluster(status.identity.id);
+    window.links().followLink(text("metering"));
+    EXPECT_TRUE(test::waitUntil(
+        [&] { return shown.shownPool().value_or(report::PoolUse()).name == u"DB"; }));
+
+    status.practice = true;
+    cluster.setStatus(status);
+    shown.setData(fixtures::usageData({.days = 2, .until = clock.now()}));
+    const auto* notes = window.findChild<TextLabel*>(text("usageNotes"));
+    EXPECT_TRUE(test::waitUntil([notes] {
+        return notes->isVisible() && notes->text().contains(u"practice clusters are left out");
+    }));
+}
+
 } // namespace
 } // namespace quorate::ui

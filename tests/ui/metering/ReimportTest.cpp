@@ -44,11 +44,15 @@ protected:
     }
     void clickAndReload(QPushButton& button)
     {
+        doAndReload([&button] { button.click(); });
+    }
+    void doAndReload(const std::function<void()>& act)
+    {
         // Otherwise the end of the first load could pass for the result of the click.
         ASSERT_TRUE(test::waitUntil(
             [this] { return pane->controller().state() != MeteringController::State::Loading; }));
         const auto before = pane->controller().data();
-        button.click();
+        act();
         ASSERT_TRUE(test::waitUntil([&] { return pane->controller().data() != before; }));
         settle();
     }
@@ -56,7 +60,7 @@ protected:
     {
         return *find<NoticeBar>(notice).findChild<QPushButton*>();
     }
-    QString viewZone() { return find<QPushButton>("zoneButton").text(); }
+    QString viewZone() { return pane->controller().zone().name(); }
 };
 
 TEST_F(Reimport, AsksForTheSheetAndTheUnitAndRemembersThem)
@@ -98,10 +102,10 @@ TEST_F(Reimport, UndoRestoresTheZoneAndTheRejectedRowsEvenAfterAnExport)
     ASSERT_TRUE(test::waitUntil(
         [&] { return find<NoticeBar>("meteringNotice").text().startsWith(text("Saved")); }));
     EXPECT_FALSE(actionOf("meteringNotice").isVisible());
-    ASSERT_TRUE(actionOf("importResult").isVisible());
-    clickAndReload(actionOf("importResult"));
+    Q_EMIT find<QPushButton>("usageMoreButton").menu()->aboutToShow();
+    doAndReload([this] { find<QAction>("undoImportAction").trigger(); });
     EXPECT_EQ(viewZone(), text("Europe/Berlin"));
-    EXPECT_TRUE(actionOf("usageHeadline").isVisible());
+    EXPECT_FALSE(find<QWidget>("rejectedRowsButton").isHidden());
     preview("u.csv", kOneSession);
     EXPECT_EQ(find<QComboBox>("importZoneCombo").currentText(), text("Europe/Berlin"));
     EXPECT_EQ(find<QPushButton>("importButton").text(), text("Import"));
@@ -110,13 +114,13 @@ TEST_F(Reimport, UndoRestoresTheZoneAndTheRejectedRowsEvenAfterAnExport)
 TEST_F(Reimport, PreselectsTheFilesOwnZoneAndKeepsTheChosenView)
 {
     importIn("Europe/Berlin", "u.csv", kOneSession);
-    choose("zoneButton", 1);
+    choose("zoneMenu", 1);
     importIn("Asia/Tokyo", "v.csv",
              "user,product,start,end\nb,P,2026-03-02 09:00,\nb,P,2026-03-02 09:00,\n");
     EXPECT_EQ(viewZone(), text("Europe/Berlin"));
     EXPECT_EQ(
-        find<NoticeBar>("importResult").text(),
-        text("1 record was added. 1 duplicate row was ignored. 2 rows have no end time, so their "
+        find<NoticeBar>("meteringNotice").text(),
+        text("Imported 1 session. 1 duplicate row was ignored. 2 rows have no end time, so their "
              "licences count as in use until an end time is imported."));
     preview("u.csv", kOneSession);
     EXPECT_EQ(find<QComboBox>("importZoneCombo").currentText(), text("Europe/Berlin"));
@@ -125,7 +129,7 @@ TEST_F(Reimport, PreselectsTheFilesOwnZoneAndKeepsTheChosenView)
 TEST_F(Reimport, SaysIfTheViewHasOtherOffsetsThanAnImport)
 {
     importIn("Europe/Berlin", "u.csv", kOneSession);
-    const auto& note = find<TextLabel>("otherZones");
+    const auto& note = find<TextLabel>("usageNotes");
     EXPECT_FALSE(note.isVisible());
     pane->controller().setZone(metering::Zone::called(text("Europe/Paris")).value());
     settle();
@@ -160,7 +164,7 @@ TEST_F(Reimport, CorrectsTwoOverlappingExportsOneAfterTheOther)
     importIn("Asia/Tokyo", "u.csv", kOneSession);
     importIn("Asia/Tokyo", "v.csv", longer);
     importIn("Europe/Berlin", "u.csv", kOneSession);
-    EXPECT_TRUE(find<NoticeBar>("importResult").text().contains(text("also used for v.csv")));
+    EXPECT_TRUE(find<NoticeBar>("meteringNotice").text().contains(text("also used for v.csv")));
     importIn("Europe/Berlin", "v.csv", longer);
     const auto& sessions = pane->controller().data()->sessions.sessions();
     ASSERT_EQ(sessions.size(), 2U);
@@ -172,10 +176,9 @@ TEST_F(Reimport, WarnsOfCorrectedRowsAndDeletesTheMisspeltPool)
 {
     const QByteArray rows(kOneSession);
     importIn("Europe/Berlin", "u.csv", rows + "b,p,2026-03-01 09:00,2026-03-01 10:00\n");
-    EXPECT_TRUE(headline().contains(text("delete the usage of the misspelt pool")));
-    EXPECT_FALSE(headline().contains(text("Enter the limit")));
+    EXPECT_TRUE(findings().contains(text("delete the usage of the misspelt pool")));
     const auto colour = [this] {
-        const QImage bar = find<NoticeBar>("importResult").grab().toImage();
+        const QImage bar = find<NoticeBar>("meteringNotice").grab().toImage();
         return bar.pixel(bar.width() / 2, 3);
     };
     const QRgb green = colour();
@@ -183,23 +186,22 @@ TEST_F(Reimport, WarnsOfCorrectedRowsAndDeletesTheMisspeltPool)
     ASSERT_TRUE(test::waitUntil([&] { return find<QCheckBox>("removeOldRowsCheck").isChecked(); }));
     find<QCheckBox>("removeOldRowsCheck").click();
     clickAndReload(find<QPushButton>("importButton"));
-    EXPECT_TRUE(find<NoticeBar>("importResult").text().contains(text("it is still counted")));
+    EXPECT_TRUE(find<NoticeBar>("meteringNotice").text().contains(text("it is still counted")));
     EXPECT_NE(colour(), green);
 
-    find<QTabBar>("usageTabs").setCurrentIndex(5);
-    auto& button = find<QPushButton>("deleteUsageButton");
-    EXPECT_FALSE(button.isEnabled());
-    find<TableView>("poolTable").selectRow(1);
+    auto& action = find<QAction>("deleteUsageAction");
+    find<TableView>("poolTable").clearSelection();
+    EXPECT_FALSE(action.isEnabled());
     pane->controller().filterBy(metering::field::Pool, text("p"));
     settle();
     dialogs.confirmAnswers.push_back(true);
-    clickAndReload(button);
+    doAndReload([&action] { action.trigger(); });
     EXPECT_EQ(dialogs.confirmations.at(0).typedName, text("p"));
     EXPECT_TRUE(dialogs.confirmations.at(0).risks.at(0).contains(text("1 session and")));
     EXPECT_EQ(pane->controller().board().facts.pools.size(), 1U);
     EXPECT_EQ(pane->controller().board().facts.sessions, 2);
     EXPECT_FALSE(pane->controller().canUndoImport());
-    EXPECT_FALSE(find<NoticeBar>("importResult").isVisible());
+    EXPECT_FALSE(actionOf("meteringNotice").isVisible());
 }
 
 TEST_F(Reimport, ReplacesACorrectedTableButNotAnotherExportWithItsName)
@@ -207,7 +209,7 @@ TEST_F(Reimport, ReplacesACorrectedTableButNotAnotherExportWithItsName)
     const QByteArray rows(kOneSession);
     importIn("Europe/Berlin", "u.csv", rows + "b,p,2026-03-01 09:00,2026-03-01 10:00\n");
     importIn("Europe/Berlin", "u.csv", rows + "b,P,2026-03-01 09:00,2026-03-01 10:00\n");
-    EXPECT_TRUE(find<NoticeBar>("importResult").text().contains(text("1 row of the earlier")));
+    EXPECT_TRUE(find<NoticeBar>("meteringNotice").text().contains(text("1 row of the earlier")));
     EXPECT_EQ(pane->controller().board().facts.pools.size(), 1U);
     importIn("Europe/Berlin", "u.csv", QByteArray(rows).replace(",P,", ",Q,"));
     EXPECT_EQ(pane->controller().board().facts.sessions, 3);
@@ -219,8 +221,8 @@ TEST_F(Reimport, OffersToReplaceAFileThatWasCorrectedUnderAnotherName)
     importIn("Asia/Tokyo", "u.csv", rows + "b,p,2026-03-01 09:00,2026-03-01 10:00\n");
     const QByteArray corrected = rows + "b,P,2026-03-01 09:00,2026-03-01 10:00\n";
     importIn("Asia/Tokyo", "u2.csv", corrected);
-    EXPECT_TRUE(find<NoticeBar>("importResult").text().contains(text("is still counted")));
-    EXPECT_TRUE(headline().contains(text("Usage of p may be lower than shown")));
+    EXPECT_TRUE(find<NoticeBar>("meteringNotice").text().contains(text("is still counted")));
+    EXPECT_TRUE(findings().contains(text("Usage of p may be lower than shown")));
     EXPECT_EQ(pane->controller().board().facts.sessions, 3);
     preview("u2.csv", corrected);
     auto& replace = find<QCheckBox>("removeOldRowsCheck");
@@ -228,7 +230,7 @@ TEST_F(Reimport, OffersToReplaceAFileThatWasCorrectedUnderAnotherName)
     replace.click();
     clickAndReload(find<QPushButton>("importButton"));
     EXPECT_EQ(pane->controller().board().facts.sessions, 2);
-    EXPECT_FALSE(headline().contains(text("may be lower")));
+    EXPECT_FALSE(findings().contains(text("may be lower")));
     importIn("Asia/Tokyo", "u2.csv", rows + "c,P,2026-03-01 09:00,2026-03-01 10:00\n");
     EXPECT_EQ(pane->controller().board().facts.sessions, 2)
         << "its rows are now known by the new name";
@@ -289,9 +291,10 @@ TEST_F(Reimport, AsksForNoLicencesForSessionsWithoutAProduct)
 {
     importIn("Europe/Berlin", "u.csv",
              QByteArray(kOneSession) + "b,,2026-03-01 09:00,2026-03-01 10:00\n");
-    EXPECT_TRUE(headline().contains(text("Enter the limit")));
+    EXPECT_TRUE(headline().contains(text("The limit is unknown")));
     pane->controller().setPool({}, {{.pool = text("P"), .licences = 2}}, {.pool = text("P")});
-    EXPECT_TRUE(test::waitUntil([&] { return !headline().contains(text("Enter the limit")); }));
+    EXPECT_TRUE(
+        test::waitUntil([&] { return !headline().contains(text("The limit is unknown")); }));
 }
 
 } // namespace

@@ -87,6 +87,8 @@ TEST_P(DialogGlance, FitsALaptop)
 INSTANTIATE_TEST_SUITE_P(Connecting, DialogGlance,
                          testing::Values("connect-service", "connect-service-fails",
                                          "connect-review"));
+INSTANTIATE_TEST_SUITE_P(Metering, Glance,
+                         testing::Values("metering", "metering-over", "metering-gap"));
 
 } // namespace
 } // namespace quorate::scenes

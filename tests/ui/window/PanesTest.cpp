@@ -257,13 +257,12 @@ TEST_F(Panes, ARunThatCannotBeReadKeepsTheWizardClosedUntilItIsGivenUp)
 TEST_F(Panes, WhatIsAboutAllClustersSaysSo)
 {
     openUnpainted(fixtures::gatewayProd(), {fixtures::keysEmea()});
-    for (const char* name : {"meteringPane", "activityPane"}) {
-        window->showPane(QString::fromLatin1(name));
-        const auto* scope = find<QWidget>(name)->findChild<QLabel*>(QStringLiteral("scopeLabel"));
-        ASSERT_NE(scope, nullptr) << name;
-        EXPECT_TRUE(scope->isVisible()) << name;
-        EXPECT_EQ(scope->text(), QStringLiteral("All clusters")) << name;
-    }
+    window->showPane(QStringLiteral("activityPane"));
+    const auto* scope =
+        find<QWidget>("activityPane")->findChild<QLabel*>(QStringLiteral("scopeLabel"));
+    ASSERT_NE(scope, nullptr);
+    EXPECT_TRUE(scope->isVisible());
+    EXPECT_EQ(scope->text(), QStringLiteral("All clusters"));
     find<QAbstractButton>("onlyThisCheck")->setChecked(true);
     EXPECT_EQ(
         find<QWidget>("activityPane")->findChild<QLabel*>(QStringLiteral("scopeLabel"))->text(),

@@ -2,9 +2,11 @@
 #include "tests/ui/window/WindowFixture.h"
 
 #include "core/domain/HostNotes.h"
+#include "tests/fixtures/FixtureCertificates.h"
 #include "tests/support/Environment.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/common/widget/PageScroll.h"
 #include "ui/shell/GuideWindow.h"
 #include "ui/shell/StatusStrip.h"
 #include "ui/upgrade/UpgradePane.h"
@@ -25,6 +27,8 @@ namespace {
 
 using Shell = WindowFixture;
 
+constexpr int kCleanupLink = 3;
+
 QList<QTextImageFormat> picturesIn(const QTextDocument& document)
 {
     QList<QTextImageFormat> pictures;
@@ -43,10 +47,11 @@ TEST_F(Shell, PendingCleanupIsAPageThatFollowsTheRuns)
     openUnpainted(fixtures::gatewayProd());
     auto* links =
         window->findChild<QWidget*>(u"clusterSide"_qs)->findChild<QListWidget*>(u"workList"_qs);
-    Q_EMIT links->itemClicked(links->item(1));
+    EXPECT_TRUE(links->isRowHidden(kCleanupLink)) << "there is none";
+    find<QAction>("cleanupAction")->trigger();
     const auto* page = find<QWidget>("cleanupPage");
     EXPECT_TRUE(page->findChild<EmptyState*>()->isVisible());
-    EXPECT_TRUE(links->item(1)->isSelected());
+    EXPECT_TRUE(links->item(kCleanupLink)->isSelected());
 
     runs.add(fixtures::runAtNodeTwo());
     EXPECT_FALSE(page->findChild<EmptyState*>()->isVisible());
@@ -57,7 +62,8 @@ TEST_F(Shell, PendingCleanupIsAPageThatFollowsTheRuns)
     EXPECT_FALSE(page->isVisible());
     EXPECT_TRUE(links->selectedItems().isEmpty());
 
-    find<QAction>("cleanupAction")->trigger();
+    EXPECT_FALSE(links->isRowHidden(kCleanupLink));
+    Q_EMIT links->itemClicked(links->item(kCleanupLink));
     EXPECT_TRUE(page->isVisible());
     find<QAction>("runsAction")->trigger();
     EXPECT_TRUE(window->upgradePane().isVisible());
@@ -69,7 +75,7 @@ TEST_F(Shell, PendingCleanupFollowsWhatTheHostsReport)
     openUnpainted(clean);
     find<QAction>("cleanupAction")->trigger();
     const auto* tasks = find<QWidget>("cleanupPage")->findChild<AttentionList*>();
-    const QListWidgetItem* link = find<QListWidget>("workList")->item(1);
+    const QListWidgetItem* link = find<QListWidget>("workList")->item(kCleanupLink);
 
     service::ClusterStatus status = clean;
     auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
@@ -94,6 +100,45 @@ TEST_F(Shell, PendingCleanupFollowsWhatTheHostsReport)
     clusters->at(0).setStatus(clean);
     EXPECT_TRUE(test::waitUntil([&] { return tasks->items().empty(); }));
     EXPECT_EQ(link->data(Qt::AccessibleTextRole).toString(), link->text());
+}
+
+TEST_F(Shell, ThePagesForAllClustersHaveNoClusterAboveThem)
+{
+    fixtures::FixtureCertificateService certificates;
+    fixtures::FixtureExchangeService exchanges;
+    openUnpainted(fixtures::gatewayProd());
+    context->certificates = &certificates;
+    context->exchanges = &exchanges;
+    window = std::make_unique<MainWindow>(*context);
+    window->show();
+    auto* links = find<QListWidget>("workList");
+    for (const auto& [row, name, guide] :
+         {std::tuple(0, "allCertificatesPane", "certificates"), {1, "meteringPane", "metering"}}) {
+        Q_EMIT links->itemActivated(links->item(row));
+        EXPECT_TRUE(find<Pane>(name)->isVisible()) << name;
+        EXPECT_EQ(links->selectedItems(), QList{links->item(row)});
+        EXPECT_FALSE(find<QWidget>("paneTabs")->isVisible());
+        EXPECT_TRUE(find<QAction>("filterAction")->isEnabled());
+        EXPECT_EQ(window->guidePage(), QLatin1String(guide));
+    }
+    window->showCluster(clusters->clusters().front());
+    window->links().followLink(u"certificates"_qs);
+    EXPECT_TRUE(find<Pane>("certificatesPane")->isVisible());
+    window->links().followLink(u"all-certificates"_qs);
+    EXPECT_TRUE(find<Pane>("allCertificatesPane")->isVisible());
+    window.reset(); // before its services
+}
+
+TEST_F(Shell, APageOfAPaneHasItsOwnGuidePage)
+{
+    openUnpainted(fixtures::gatewayProd());
+    window->showPane(u"nodesPane"_qs);
+    EXPECT_EQ(window->guidePage(), u"window");
+    auto* pages = find<Pane>("nodesPane")->findChild<PageStack*>({}, Qt::FindDirectChildrenOnly);
+    pages->setCurrentWidget(find<QWidget>("backupsPage"));
+    EXPECT_EQ(window->guidePage(), u"restore");
+    pages->setCurrentWidget(find<QWidget>("membersPage"));
+    EXPECT_EQ(window->guidePage(), u"members");
 }
 
 TEST_F(Shell, ANoticeDoesNotMoveThePage)
@@ -166,7 +211,7 @@ TEST_F(Shell, TheGuideOpensAtThePageOfThePaneAndFitsItsPictures)
     auto* pages = find<QListWidget>("guidePages");
     const auto* text = find<QTextBrowser>("guideText");
     EXPECT_TRUE(pages->currentItem()->text().startsWith(u"Upgrade"));
-    EXPECT_EQ(pages->item(1)->text(), u"Getting started"_qs);
+    EXPECT_EQ(pages->item(kCleanupLink)->text(), u"Getting started"_qs);
     find<GuideWindow>("guideWindow")->resize(700, 500);
     test::drainEvents();
     qsizetype count = 0;

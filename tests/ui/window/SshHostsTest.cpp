@@ -261,7 +261,7 @@ TEST_F(SshHosts, TheWindowSpeaksOfTheRulesAndOffersOnlyWhatTheSystemHas)
     EXPECT_FALSE(find<QAction>("drainAction")->isVisible());
     const int metering =
         window->findChild<PaneStack*>()->indexOfName(QStringLiteral("meteringPane"));
-    EXPECT_FALSE(find<QTabBar>("paneTabs")->isTabVisible(metering));
+    EXPECT_EQ(metering, -1) << "it is in the sidebar";
     EXPECT_TRUE(find<QAction>("meteringPaneAction")->isVisible());
 }
 

@@ -11,6 +11,8 @@
 #include "ui/upgrade/wizard/UpgradeWizard.h"
 
 #include <QAction>
+#include <QMenu>
+#include <QPushButton>
 
 namespace quorate::ui {
 namespace {
@@ -52,6 +54,12 @@ TEST_F(TasksWindow, EveryDescribedTaskHasAButtonOnAVisiblePage)
             tabs->setCurrentIndex(tabs->isTabVisible(tab) ? tab : 0);
             collect();
         }
+    }
+    window->showPane(u"meteringPane"_qs);
+    QMenu* more = find<QPushButton>("usageMoreButton")->menu();
+    Q_EMIT more->aboutToShow();
+    for (const QAction* item : more->actions()) {
+        shown += item->objectName();
     }
     EXPECT_TRUE(shown.contains(u"task-product-add"));
     for (const systems::Task& task : service::tasksOf(clusters->at(0), upgrades)) {

@@ -94,9 +94,9 @@ TEST_F(MeterCommand, GivesTheVerdictAndNeverPassesOnNothing)
                          {text("-layout"), folder.path(text("report.pdf")), text("-")})
             .output.simplified();
     qsizetype at = 0;
-    for (const char* part : {"Created 20", "Critical: usage reached a limit", "Summary by pool",
-                             "Term 2024-05-01 26 20 130 1 Exceeded",
-                             "Draw 2024-05-01 9 40 23 0 Within limit", "1 May 08:00", "26.00"}) {
+    for (const char* part : {"Created 20", "Term exceeded its limit on 1 of 1 day",
+                             "Summary by pool", "Term 2024-05-01 26 20 130 1 Exceeded",
+                             "Draw 2024-05-01 9 40 23 0 31 to spare", "1 May 08:00", "26.00"}) {
         at = pdf.indexOf(part, at);
         ASSERT_GE(at, 0) << part << " in " << pdf.toStdString();
     }

@@ -78,9 +78,9 @@ TEST_F(SampledUsage, HasAGapBetweenSamplesEvenIfASessionLastsThroughIt)
     EXPECT_TRUE(mentions(verdict().findings, "not recorded for 3 h 00 min"));
 
     const report::UsageData data{.sessions = load()};
-    const report::UsageBoard board = report::curveOf(data, {}, {}).value();
+    const auto bars = report::chartOf({data.sessions}, verdict().pools.at(0)).bars;
     std::vector<int> chart;
-    std::ranges::transform(board.steps, std::back_inserter(chart), &report::UsageStep::peak);
+    std::ranges::transform(bars, std::back_inserter(chart), &report::UsageChart::Bar::peak);
     EXPECT_EQ(chart, (std::vector{1, -1, -1, 1}));
     EXPECT_EQ(report::peaksSheet({data.sessions}, metering::Period::Hour).value().count, 2U);
 }

@@ -442,7 +442,8 @@ TEST(UsageStores, NeverMixMadeUpUseWithRealUse)
     practice.cluster = text("c1");
     practice.pools = {{text("Toy"), 0, 7}};
     EXPECT_EQ(store->add(practice)->sessions.added, 1);
-    ASSERT_TRUE(store->add(readingOf(kFirst)));
+    ASSERT_TRUE(store->add(readingOf(kFirst)).value().hasRemovedPractice);
+    EXPECT_FALSE(store->add(readingOf(kFirst)).value().hasRemovedPractice);
     EXPECT_EQ(store->add(practice)->sessions.added, 0);
     EXPECT_EQ(store->add(readingOf(kFirst))->sessions.added, 0) << "what is real stays";
     EXPECT_EQ(rowsOf(*store).find("nobody"), std::string::npos);

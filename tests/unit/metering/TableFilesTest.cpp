@@ -211,5 +211,19 @@ TEST_F(TableFiles, RefuseALineThatIsTooLong)
     EXPECT_EQ(rows(), "");
 }
 
+using LoginColumn = test::UsageFixture;
+
+TEST_F(LoginColumn, IsTheStartIfItHoldsTimesAndOtherwiseTheUser)
+{
+    for (const char* table :
+         {"User Name;Application;Login;Logout\na;P;13.06.2024 08:00:00;13.06.2024 09:00:00\n",
+          "Login,Logout,User,Product\n2024-06-13 08:00,2024-06-13 09:00,a,P\n",
+          "Login,Product,Start,End\na,P,2024-06-13 08:00,2024-06-13 09:00\n"}) {
+        startOver();
+        take(table);
+        EXPECT_EQ(rows(), "a@ P 13 08:00-13 09:00") << table;
+    }
+}
+
 } // namespace
 } // namespace quorate::store

@@ -51,7 +51,9 @@ TEST_F(UsageVerdicts, JudgeEachPoolAgainstItsOwnLicences)
     EXPECT_EQ(charts[0].bars.at(0).severity, Severity::Critical);
     EXPECT_EQ(charts[1].bars.at(0).peak, 9);
     EXPECT_EQ(charts[1].bars.at(0).licences, 40);
-    EXPECT_EQ(cover.headline, text("Critical: usage reached a limit"));
+    EXPECT_EQ(cover.headline, text("Term exceeded its limit on 1 of 1 day"));
+    EXPECT_EQ(facts.peak, 0U) << "26 and 9 are not 35";
+    EXPECT_EQ(illustrated(cover, {all}, facts).weekPool, text("Term"));
     EXPECT_EQ(
         cover.lines,
         facts.verdict.findings
@@ -88,7 +90,7 @@ TEST_F(UsageVerdicts, TellThePeakFromAShortageBeforeThePoolGrew)
     const metering::Usage all = load();
     const Sheet summary = illustrated({}, {all}, usageFacts({all}, {}).value()).summary;
     EXPECT_EQ(english(shownRow(summary, 0, {})).join(u'|'),
-              text("CAD|2024-06-05|8|12|67|0|Full on 2024-06-01"));
+              text("CAD|2024-06-05|8|12|67|0|Ran out on 2 days"));
 }
 
 TEST_F(UsageVerdicts, NameThePoolOfAFileWithoutProducts)
@@ -96,7 +98,7 @@ TEST_F(UsageVerdicts, NameThePoolOfAFileWithoutProducts)
     take("user,start,end\na,2024-06-03 08:00,2024-06-03 09:00\n");
     EXPECT_EQ(verdict().findings, TextList({text("The limit is unknown for (no product)")}));
     EXPECT_EQ(english(shownRow(verdictSheet(verdict(), true), 0, {})).join(u'|'),
-              text("(no product)|1||Size unknown|2024-06-03"));
+              text("(no product)|1||No limit known|2024-06-03"));
 }
 
 TEST_F(UsageVerdicts, AskForNoLicencesForSessionsWithoutAProductBesideRealPools)
@@ -245,6 +247,61 @@ TEST_F(UsageVerdicts, DateOrOmitWhatHappenedAfterThePeriod)
     EXPECT_TRUE(
         mentions(june.verdict.findings, "all stored data (2024-08-12 to 2024-08-18), Term"));
     EXPECT_EQ(usageFacts({all}, {})->open, 1);
+}
+
+TEST_F(UsageVerdicts, SayInOneSentenceWhetherThereWereEnough)
+{
+    take(kCountedHead + use("Term", 9) + use("Term", 3, "06-05"));
+    for (const auto& [licences, headline, status] :
+         {std::tuple(0, "The limit is unknown for Term", "No limit known"),
+          {20, "Usage stayed within the limits", "11 to spare"},
+          {10, "Term came close to its limit, with 9 of 10 in use", "Only 1 to spare"},
+          {9, "Term ran out on 1 of 3 days", "Ran out on 1 day"},
+          {2, "Term exceeded its limit on 2 of 3 days", "Exceeded on 2 days"}}) {
+        if (licences > 0) {
+            size("Term", licences);
+        }
+        EXPECT_EQ(headlineFor(verdict()).english(), text(headline));
+        EXPECT_EQ(statusText(verdict().pools.at(0)).english(), text(status));
+    }
+    EXPECT_EQ(verdict().pools.at(0).peakAt, kThirdOfJune + 8 * metering::kHourMs);
+}
+
+TEST_F(UsageVerdicts, TakeALimitFromALogOnlyIfItDeniedAtThePeak)
+{
+    const auto log = [](const QByteArray& at, const QByteArray& reason) {
+        QByteArrayList lines{"1:00:00 (lmgrd) TIMESTAMP 6/3/2024",
+                             "2:00:00 (v) OUT: \"P\" a@w",
+                             "4:00:00 (v) OUT: \"P\" b@w",
+                             "6:00:00 (v) IN: \"P\" a@w",
+                             "6:00:00 (v) IN: \"P\" b@w",
+                             at + ":00:00 (v) DENIED: \"P\" c@w  (" + reason + ")"};
+        std::ranges::sort(lines);
+        return QByteArray(lines.join('\n') + '\n');
+    };
+    const QByteArray full = "Licensed number of users already reached. (-4,342)";
+    take(log("5", full));
+    EXPECT_EQ(verdict().pools.at(0).limitSeen, 2);
+    EXPECT_EQ(headlineFor(verdict()).english(), text("P ran out on 1 of 1 day"));
+    EXPECT_EQ(mainFinding(verdict()), deniedText(1));
+    EXPECT_TRUE(mentions(verdict().findings, "P reached its limit 1 time, with 2 in use"));
+    startOver();
+    take(log("3", full));
+    EXPECT_EQ(verdict().pools.at(0).limitSeen, 0) << "more were in use later";
+    startOver();
+    take(log("5", "User/host on EXCLUDE list for feature. (-38,348)"));
+    EXPECT_EQ(verdict().pools.at(0).limitSeen, 0);
+    EXPECT_EQ(headlineFor(verdict()), deniedText(1));
+}
+
+TEST_F(UsageVerdicts, KnowTheFilesOfAPoolUntilItsUsageIsDeleted)
+{
+    take(kCountedHead + use("Term", 1), "a.csv");
+    take(kCountedHead + use("Term", 1), "a.csv");
+    ASSERT_EQ(usage->imports()->files.at(text("Term")).size(), 1);
+    EXPECT_TRUE(usage->imports()->files.at(text("Term")).front().endsWith(u"a.csv"));
+    ASSERT_TRUE(usage->deleteUsage(text("Term")));
+    EXPECT_TRUE(usage->imports()->files.empty());
 }
 
 TEST_F(UsageVerdicts, NeverCallAPoolEnoughThatDeniedSomeone)

@@ -7,6 +7,7 @@
 #include "core/base/PlainFile.h"
 #include "core/metering/Reading.h"
 #include "core/metering/columns/DurationText.h"
+#include "core/metering/report/UsageSummary.h"
 #include "core/metering/store/UsageFile.h"
 #include "core/metering/store/UsageStore.h"
 
@@ -212,11 +213,15 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
              {QStringLiteral("notes"), QJsonArray::fromStringList(english(reading.notes))}});
         return;
     }
-    printHead(Text::tr("%n records added", "%n record added", all.added),
-              Text::layout(" (%1)").arg(
-                  Text::tr("rows read: %1, already stored: %2, sessions ended: %3, rejected: %4")
-                      .arg(reading.rows, all.known - all.repeated, all.ended, reading.unreadable)));
+    printHead(
+        Text::tr("Imported %1").arg(report::countsText(added.sessions.added, added.denials.added)),
+        Text::layout(" (%1)").arg(
+            Text::tr("rows read: %1, already stored: %2, sessions ended: %3, rejected: %4")
+                .arg(reading.rows, all.known - all.repeated, all.ended, reading.unreadable)));
     TextList notes = reading.notes;
+    if (added.hasRemovedPractice) {
+        notes.append(report::practiceLeftOutText());
+    }
     if (!repeat.isEmpty() && !file.mayCountTwice) {
         notes.prepend(repeat);
     }

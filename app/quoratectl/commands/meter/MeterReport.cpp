@@ -185,10 +185,12 @@ sheetsOf(const Arguments& arguments, const report::UsageReport& asked, const Usa
         }
         cover = *summary;
         const report::UsageVerdict& verdict = facts->verdict;
-        more.insert(QStringLiteral("verdict"),
-                    QJsonObject{{QStringLiteral("level"), toString(verdict.level)},
-                                {QStringLiteral("findings"),
-                                 QJsonArray::fromStringList(english(verdict.findings))}});
+        more.insert(
+            QStringLiteral("verdict"),
+            QJsonObject{{QStringLiteral("level"), toString(verdict.level)},
+                        {QStringLiteral("headline"), report::headlineFor(verdict).english()},
+                        {QStringLiteral("findings"),
+                         QJsonArray::fromStringList(english(verdict.findings))}});
         if (arguments.has("--pdf")) {
             cover = report::illustrated(std::move(cover), asked, *facts);
         } else { // scripts expect the peaks first in CSV
