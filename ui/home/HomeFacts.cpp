@@ -237,6 +237,15 @@ void addWatched(const std::vector<store::HistoryPoint>& points, const HappenedDa
 
 } // namespace
 
+bool isOutagePlanned(const service::ClusterStatus& status, const service::RunService& runs)
+{
+    using State = quorum::ClusterState;
+    const State state = overallState(status.assessment);
+    return (state == State::Lost || state == State::Unknown)
+           && service::headlineOf(status, service::activeRunOf(runs, status)).state
+                  == State::AtRisk;
+}
+
 ClusterRow clusterRow(service::ClusterRegistry& clusters, const service::ClusterService& cluster,
                       const service::RunService& runs, TimePoint now)
 {
@@ -245,7 +254,9 @@ ClusterRow clusterRow(service::ClusterRegistry& clusters, const service::Cluster
     row.id = status->identity.id.value;
     row.name = clusterName(clusters, status->identity);
     row.environment = markOf(status->identity.environment);
-    row.state = standing(*status);
+    row.state = isOutagePlanned(*status, runs)
+                    ? StateMark{Glyph::Triangle, Tone::Warn, QObject::tr("Planned outage")}
+                    : standing(*status);
     row.voters = votersText(*status);
     row.versions = versionsOf(*status->snapshot);
     row.work = dotted({workOf(cluster, runs), scheduledWork(runs, status->identity.id, now)});

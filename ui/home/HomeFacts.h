@@ -11,6 +11,10 @@
 
 namespace quorate::ui {
 
+/// Whether the cluster does not serve, as the plan of its run announced.
+[[nodiscard]] bool isOutagePlanned(const service::ClusterStatus& status,
+                                   const service::RunService& runs);
+
 /// A pause that the operator asked for is listed, but is no issue.
 [[nodiscard]] inline bool isIssue(const service::Need& need)
 {

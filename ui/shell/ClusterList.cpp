@@ -223,8 +223,7 @@ void ClusterList::refreshItem(QListWidgetItem& item)
         caption = waits ? tr("needs attention") : tr("paused");
     } else if (isInUse) {
         caption = tr("run active");
-    } else if (headline.state == quorum::ClusterState::AtRisk
-               && service::headlineOf(*status).state == quorum::ClusterState::Lost) {
+    } else if (isOutagePlanned(*status, m_context.runs)) {
         caption = tr("planned outage");
     }
     item.setText(visibleText(clusterName(m_context.clusters, status->identity)));
