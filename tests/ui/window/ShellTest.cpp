@@ -211,7 +211,7 @@ TEST_F(Shell, TheGuideOpensAtThePageOfThePaneAndFitsItsPictures)
     auto* pages = find<QListWidget>("guidePages");
     const auto* text = find<QTextBrowser>("guideText");
     EXPECT_TRUE(pages->currentItem()->text().startsWith(u"Upgrade"));
-    EXPECT_EQ(pages->item(kCleanupLink)->text(), u"Getting started"_qs);
+    EXPECT_EQ(pages->item(1)->text(), u"Getting started"_qs);
     find<GuideWindow>("guideWindow")->resize(700, 500);
     test::drainEvents();
     qsizetype count = 0;
