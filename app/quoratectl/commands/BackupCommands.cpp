@@ -10,6 +10,8 @@
 
 #include <QJsonArray>
 
+#include <algorithm>
+
 namespace quorate::ctl {
 namespace {
 
@@ -86,10 +88,35 @@ void listBackups(Session& session)
     });
 }
 
+/// The backup has succeeded, so a list that cannot be read does not change the exit code.
+void sayNewBackups(Session& session, QJsonObject result, const Backups& before,
+                   const Result<Backups>& after)
+{
+    QJsonArray files;
+    for (const product::Backup& backup : after.value_or(Backups())) {
+        if (backup.path.isEmpty()
+            || std::ranges::count(before, backup.path, &product::Backup::path) > 0) {
+            continue;
+        }
+        files.append(backup.path);
+        if (!session.arguments().json()) {
+            print(Text::tr("The backup is saved as %1").arg(backup.path));
+        }
+    }
+    if (!after) {
+        reportError(after.error());
+    }
+    if (session.arguments().json()) {
+        result.insert(QStringLiteral("files"), files);
+        printJson(result);
+    }
+    session.end(kDone);
+}
+
 void takeBackup(Session& session)
 {
     withBackups(session, [&session](service::ClusterService& cluster, const QString& folder,
-                                    const Backups&) {
+                                    const Backups& before) {
         const QString wanted = session.arguments().positional(0);
         const auto source = service::backupSource(*cluster.status());
         std::vector<NodeId> nodes;
@@ -106,7 +133,13 @@ void takeBackup(Session& session)
                                       Text::tr("Run \"quoratectl nodes\" to see the nodes")));
             return;
         }
-        carryOut(session, cluster, service::takeBackups(*cluster.status(), nodes, folder));
+        carryOut(session, cluster, service::takeBackups(*cluster.status(), nodes, folder),
+                 [&session, &cluster, folder, before](const QJsonObject& result) {
+                     deliver(service::lookAtBackups(cluster, folder), &session,
+                             [&session, result, before](const Result<Backups>& after) {
+                                 sayNewBackups(session, result, before, after);
+                             });
+                 });
     });
 }
 

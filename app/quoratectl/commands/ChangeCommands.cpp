@@ -83,7 +83,8 @@ bool isTypedYes(Session& session, const Text& title)
     return false;
 }
 
-void carryOut(Session& session, service::ClusterService& cluster, const service::Change& change)
+void carryOut(Session& session, service::ClusterService& cluster, const service::Change& change,
+              const std::function<void(QJsonObject)>& finish)
 {
     const service::ChangePreview preview = cluster.previewChange(change);
     if (!session.arguments().json()) {
@@ -111,7 +112,7 @@ void carryOut(Session& session, service::ClusterService& cluster, const service:
     }
     followChange(session, cluster);
     deliver(cluster.carryOut(change), &session,
-            [&session, change, preview](const Result<int>& done) {
+            [&session, change, preview, finish](const Result<int>& done) {
                 if (!done && done.error().kind == ErrorKind::Precondition) {
                     refuseChange(session, change, preview.sentence, done.error());
                     return;
@@ -120,13 +121,19 @@ void carryOut(Session& session, service::ClusterService& cluster, const service:
                     session.endWith(done.error());
                     return;
                 }
-                if (session.arguments().json()) {
-                    printJson({{QStringLiteral("result"), QStringLiteral("done")},
-                               {QStringLiteral("title"), change.title.english()},
-                               {QStringLiteral("sentence"), preview.sentence.english()},
-                               {QStringLiteral("steps"), *done}});
-                } else {
+                const QJsonObject result{{QStringLiteral("result"), QStringLiteral("done")},
+                                         {QStringLiteral("title"), change.title.english()},
+                                         {QStringLiteral("sentence"), preview.sentence.english()},
+                                         {QStringLiteral("steps"), *done}};
+                if (!session.arguments().json()) {
                     print(Text::tr("%1: done").arg(change.title));
+                }
+                if (finish) {
+                    finish(result);
+                    return;
+                }
+                if (session.arguments().json()) {
+                    printJson(result);
                 }
                 session.end(kDone);
             });

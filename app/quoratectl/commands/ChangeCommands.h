@@ -21,7 +21,9 @@ inline const OptionSpec kDryRunOption{"--dry-run", "",
                                       Text::tr("check the change without making it")};
 
 /// Previews the change, asks for confirmation unless --yes is given, runs it and ends the session.
-void carryOut(Session& session, service::ClusterService& cluster, const service::Change& change);
+/// After a success, `finish` takes over if it is given: it prints the JSON `result` and ends.
+void carryOut(Session& session, service::ClusterService& cluster, const service::Change& change,
+              const std::function<void(QJsonObject result)>& finish = {});
 /// The same for a single act on the whole cluster.
 void actOnCluster(Session& session, const Act& act);
 

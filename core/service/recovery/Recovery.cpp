@@ -205,6 +205,27 @@ Async<RunId> uploadAndStart(const Recovery& of, const RecoveryRequest& request, 
                    });
 }
 
+/// Null if `backup` is the newest.
+const product::Backup* newerBackup(const product::Backup& backup,
+                                   const std::vector<product::Backup>& newestFirst)
+{
+    const bool hasNewer = !newestFirst.empty() && newestFirst.front().id != backup.id
+                          && newestFirst.front().createdAt > backup.createdAt;
+    return hasNewer ? &newestFirst.front() : nullptr;
+}
+
+/// An older backup is the right choice after a deletion, so this is a fact and not a risk.
+Text newerBackupNote(const product::Backup& backup, const std::vector<product::Backup>& newestFirst)
+{
+    const product::Backup* newer = newerBackup(backup, newestFirst);
+    if (newer == nullptr || newer->path.isEmpty()) {
+        return {};
+    }
+    return Text::tr("There is a newer backup: %1, from %2. It lacks whatever was deleted before "
+                    "then.")
+        .arg(newer->id, backupTimeText(*newer));
+}
+
 TextList restoreRisks(const product::Backup& backup,
                       const std::vector<product::Backup>& newestFirst, const ClusterStatus& status,
                       TimePoint now)
@@ -212,15 +233,12 @@ TextList restoreRisks(const product::Backup& backup,
     TextList risks{Text::tr("The backup %1 is %2 old. Every change since %3 will be lost.")
                        .arg(backup.id)
                        .arg(toDurationText(now - backup.createdAt), backupTimeText(backup))};
-    if (const auto newest = newestFirst.begin(); newest != newestFirst.end()
-                                                 && newest->id != backup.id
-                                                 && newest->createdAt > backup.createdAt) {
-        risks.append(
-            newest->path.isEmpty()
-                ? Text::tr("%1 has a newer backup, %2, which is not in the backup folder. "
-                           "To restore it instead, copy the download and its .json file there.")
-                      .arg(newest->nodeName, newest->id)
-                : Text::tr("There is a newer backup: %1.").arg(newest->id));
+    // This one may have been passed over unknowingly, because "latest" means the latest download.
+    if (const product::Backup* newer = newerBackup(backup, newestFirst);
+        newer != nullptr && newer->path.isEmpty()) {
+        risks.append(Text::tr("%1 has a newer backup, %2, which is not in the backup folder. "
+                              "To restore it instead, copy the download and its .json file there.")
+                         .arg(newer->nodeName, newer->id));
     }
     if (backup.origin.name.isEmpty()) {
         risks.append(Text::tr("Its cluster and version were not recorded, and its age is "
@@ -280,8 +298,9 @@ Result<RecoveryPreview> Recovery::preview(const RecoveryRequest& request, TimePo
             return fail(fits.error());
         }
         shown.risks = restoreRisks(*backup, request.allBackups, *status, now);
-        shown.consequence = Text::sentences(
-            {procedure->userImpact, restoreNotice(*procedure, *backup), procedure->undo});
+        shown.consequence =
+            Text::sentences({newerBackupNote(*backup, request.allBackups), procedure->userImpact,
+                             restoreNotice(*procedure, *backup), procedure->undo});
     }
     if (takesParameter(*procedure, kHostsOff)) {
         const auto missing = unaccountedHosts(*status->snapshot, request.hostsOff);

@@ -151,10 +151,12 @@ TEST(CtlBackup, ADamagedCopyIsNotCompleteAndASilentNodeIsNamed)
     PracticeCluster cluster(test::text("cm"), 3, 600);
     ASSERT_TRUE(cluster.isUp());
     Ctl ctl(cluster);
-    ASSERT_EQ(ctl.run(test::text("backup take node-3 --yes").split(u' ')).exitCode, 0);
+    const Said made = ctl.run(test::text("backup take node-3 --yes").split(u' '));
+    ASSERT_EQ(made.exitCode, 0);
     const auto list = [&] { return ctl.run({test::text("backup"), test::text("list")}).last(); };
     const QJsonValue taken = list().value(u"backups")[0];
     EXPECT_TRUE(taken[u"complete"].toBool());
+    EXPECT_EQ(made.last().value(u"files")[0].toString(), taken[u"path"].toString());
     QFile copy(taken[u"path"].toString());
     ASSERT_TRUE(copy.open(QIODevice::ReadWrite));
     copy.write("the same size, other bytes");

@@ -3,6 +3,7 @@
 
 #include "core/quorum/Service.h"
 #include "core/service/change/BackupChanges.h"
+#include "core/service/recovery/Recovery.h"
 #include "core/service/recovery/Remedies.h"
 #include "tests/fixtures/StoppedEtcd.h"
 #include "tests/fixtures/UnpatchedEtcd.h"
@@ -107,6 +108,24 @@ TEST_F(RestoreWindow, ARestoreSaysWhatIsLostAndNeedsTheName)
     EXPECT_EQ(dialogs.confirmations.at(0).typedName, u"kv");
     EXPECT_TRUE(dialogs.confirmations.at(0).risks.value(0).contains(u"is 2 h"));
     EXPECT_EQ(upgrades.asked.back().package.value().sizeBytes, 4);
+}
+
+TEST_F(RestoreWindow, ANewerBackupIsAWarningOnlyIfItCouldNotBeChosen)
+{
+    openStopped();
+    const product::Backup chosen = clusters->at(0).offline().kept.front();
+    product::Backup newer = chosen;
+    newer.id = u"newer.db"_qs;
+    newer.createdAt += std::chrono::hours(1);
+    const auto preview = [&] {
+        return service::Recovery{clusters->at(0), upgrades, runs}
+            .preview({.backup = chosen, .allBackups = {newer, chosen}}, clock.now())
+            .value();
+    };
+    EXPECT_FALSE(english(preview().risks).join(u' ').contains(u"newer.db"));
+    EXPECT_TRUE(preview().consequence.english().startsWith(u"There is a newer backup: newer.db"));
+    newer.path.clear();
+    EXPECT_TRUE(english(preview().risks).join(u' ').contains(u"newer.db, which is not in the"));
 }
 
 TEST_F(RestoreWindow, AFailedCheckCanBeOverridden)
