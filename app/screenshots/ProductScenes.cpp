@@ -7,14 +7,14 @@
 #include "tests/fixtures/UnpatchedEtcd.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/common/table/TableView.h"
-#include "ui/products/ActivationsPage.h"
+#include "ui/products/ActivationTable.h"
 #include "ui/products/LogDialog.h"
 #include "ui/products/MembersPage.h"
 #include "ui/products/NodePages.h"
-#include "ui/products/ProductsPane.h"
 #include "ui/products/PropertyDialog.h"
 #include "ui/products/WebServerDialog.h"
 
+#include <QAction>
 #include <QCheckBox>
 #include <QCoreApplication>
 #include <QCryptographicHash>
@@ -46,31 +46,48 @@ void showPage(Stage& stage, const char* page)
 {
     const bool isOfNodes = qstrcmp(page, "Members") == 0 || qstrcmp(page, "Backups") == 0;
     stage.window->showPane(QLatin1String(isOfNodes ? "nodesPane" : "productsPane"));
-    auto* tabs =
-        stage.window->findChild<QTabBar*>(QLatin1String(isOfNodes ? "nodeTabs" : "productTabs"));
-    const QString title = isOfNodes ? ui::NodePages::tr(page) : ui::ProductsPane::tr(page);
-    for (int index = 0; index < tabs->count(); ++index) {
-        if (tabs->tabText(index) == title) {
+    auto* tabs = stage.window->findChild<QTabBar*>(QStringLiteral("nodeTabs"));
+    for (int index = 0; isOfNodes && index < tabs->count(); ++index) {
+        if (tabs->tabText(index) == ui::NodePages::tr(page)) {
             tabs->setCurrentIndex(index);
         }
     }
     stage.clusters.at(0).setStatus(*stage.clusters.at(0).status());
     QCoreApplication::processEvents(); // the nodes' data arrives
     QCoreApplication::processEvents(); // the columns are resized
+    QCoreApplication::processEvents(); // the selected service's properties arrive
+}
+
+Inventory gatewayServices()
+{
+    Inventory inventory;
+    for (const char* name : {"console", "metering", "mss-server", "session-server"}) {
+        inventory.workloads.push_back({.kind = u"service"_qs,
+                                       .name = QLatin1String(name),
+                                       .wanted = 3,
+                                       .ready = 3,
+                                       .updated = 3,
+                                       .nodes = {u"node-1"_qs, u"node-2"_qs, u"node-3"_qs},
+                                       .images = {u"14.1.0"_qs},
+                                       .since = fixtures::sceneTime() - std::chrono::hours(30)});
+    }
+    return inventory;
 }
 
 /// Three gateways. The last is out of date: it has an older product alongside the newer one and
 /// lacks an add-on. `change` is applied first.
 void openGateways(std::unique_ptr<Stage>& stage, ui::Theme& theme, const char* page,
-                  void (*change)(fixtures::OfflineOffers&) = nullptr)
+                  void (*change)(fixtures::OfflinePlatform&) = nullptr)
 {
     stage = std::make_unique<Stage>(theme, fleet(fixtures::gatewayProd()));
     auto& offline = stage->clusters.at(0).offline();
+    offline.nextInventory = gatewayServices();
     std::vector<product::Activation> all{
         activation("management_and_security_server", "Management and Security Server", "14.1.0"),
         activation("host_access_for_the_cloud", "Host Access for the Cloud", "14.1.0"),
         activation("automated_signon_for_mainframe", "Automated Sign-On for Mainframe", "14.1.0",
                    false)};
+    all[1].validUntil = all[2].validUntil = stage->clock.now() + std::chrono::days(120);
     for (const NodeRecord& node : stage->clusters.at(0).status()->snapshot->nodes) {
         offline.nodeActivations[node.id] = all;
     }
@@ -123,7 +140,7 @@ QWidget* replaceMember(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 /// The node that is to join has no activation files.
 QWidget* syncNewcomer(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
-    openGateways(stage, theme, "Members", [](fixtures::OfflineOffers& offline) {
+    openGateways(stage, theme, "Members", [](fixtures::OfflinePlatform& offline) {
         offline.couldJoin.front().sameProducts = false;
     });
     stage->window->findChild<ui::TableView*>(QStringLiteral("memberTable"))
@@ -146,6 +163,7 @@ QWidget* guidedProducts(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     stage = std::make_unique<Stage>(theme, fleet(fixtures::guidedMss()));
     fixtures::equipMss(stage->clusters.at(0), stage->upgrades);
+    stage->clusters.at(0).offline().nextInventory = fixtures::shopInventory();
     showPage(*stage, "Products");
     return stage->window.get();
 }
@@ -153,8 +171,8 @@ QWidget* guidedProducts(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 QWidget* guidedTask(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     guidedProducts(stage, theme)
-        ->findChild<QPushButton*>(QStringLiteral("task-product-remove"))
-        ->click();
+        ->findChild<QAction*>(QStringLiteral("task-product-remove"))
+        ->trigger();
     auto* dialog = stage->window->findChild<QDialog*>();
     dialog->findChild<QLineEdit*>()->setText(QStringLiteral("Host Access for the Cloud 14.0.0"));
     dialog->findChild<QPushButton*>(QStringLiteral("prepareTaskButton"))->click();
@@ -237,9 +255,70 @@ QWidget* products(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window.get();
 }
 
+void awaitRedeploy(fixtures::OfflinePlatform& offline)
+{
+    Workload& server = offline.nextInventory->workloads.at(2);
+    server.updated = 0;
+    server.progress = Text::tr("%1 use the old properties until the service is redeployed",
+                               "%1 uses the old properties until the service is redeployed", 3)
+                          .arg(Text::list(server.nodes));
+    offline.nextInventory->events = {{.lastAt = fixtures::sceneTime() - std::chrono::hours(30),
+                                      .reason = u"redeploy-service"_qs,
+                                      .object = u"node-1 mss-server"_qs,
+                                      .message = u"Completed"_qs}};
+    offline.sets = {
+        {.id = u"properties"_qs,
+         .properties = {
+             {.key = u"session.timeout.minutes"_qs, .value = u"45"_qs, .usual = u"30"_qs}}}};
+    offline.nodeActivations.rbegin()->second.pop_back();
+}
+
+QWidget* pendingRedeploy(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    openGateways(stage, theme, "Products", awaitRedeploy);
+    return stage->window.get();
+}
+
+QWidget* overviewOfProducts(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    openGateways(stage, theme, "Products", awaitRedeploy);
+    auto status = *stage->clusters.at(0).status();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    for (NodeRecord& node : snapshot->nodes) {
+        node.last->self.conditions = {
+            {u"obsolete-activation"_qs, Severity::Warning,
+             u"activation.host_access-14.0.0.jaw is obsolete and may disconnect users"_qs}};
+    }
+    status.snapshot = std::move(snapshot);
+    stage->clusters.at(0).setStatus(status);
+    stage->window->showCluster(stage->clusters.clusters().back()); // Overview then reads afresh.
+    stage->window->showCluster(status.identity.id);
+    stage->window->showPane(u"overviewPane"_qs);
+    QCoreApplication::processEvents(); // the services arrive
+    QCoreApplication::processEvents(); // the products arrive
+    return stage->window.get();
+}
+
+/// One licence has expired, and the services cannot be read.
+QWidget* licences(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    stage = std::make_unique<Stage>(theme, fleet(fixtures::gatewayProd()));
+    auto& offline = stage->clusters.at(0).offline();
+    const QStringList nodes{u"node-1"_qs, u"node-2"_qs, u"node-3"_qs};
+    offline.nextInventory = fail(ErrorKind::Timeout, u"timeout"_qs, u"HTTP 503"_qs);
+    offline.nextLicences = product::LicenceList{
+        .licences = {{.name = u"KMIP"_qs, .isValid = true, .isPerpetual = true, .nodes = nodes},
+                     {.name = u"CTE"_qs,
+                      .expires = stage->clock.now() - std::chrono::days(2),
+                      .count = 50,
+                      .nodes = nodes}}};
+    showPage(*stage, "Products");
+    return stage->window.get();
+}
+
 QWidget* alike(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
-    openGateways(stage, theme, "Products", [](fixtures::OfflineOffers& offline) {
+    openGateways(stage, theme, "Products", [](fixtures::OfflinePlatform& offline) {
         for (auto& [node, activations] : offline.nodeActivations) {
             activations = offline.nodeActivations.begin()->second;
         }
@@ -249,7 +328,7 @@ QWidget* alike(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 
 QWidget* noProducts(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
-    openGateways(stage, theme, "Products", [](fixtures::OfflineOffers& offline) {
+    openGateways(stage, theme, "Products", [](fixtures::OfflinePlatform& offline) {
         for (auto& [node, activations] : offline.nodeActivations) {
             activations.clear();
         }
@@ -259,7 +338,7 @@ QWidget* noProducts(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 
 QWidget* noBackups(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
-    openGateways(stage, theme, "Backups", [](fixtures::OfflineOffers& offline) {
+    openGateways(stage, theme, "Backups", [](fixtures::OfflinePlatform& offline) {
         offline.kept = {{.node = NodeId{QStringLiteral("of no node here")}}};
     });
     return stage->window.get();
@@ -296,14 +375,15 @@ QWidget* replication(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     }
     status.snapshot = std::move(snapshot);
     stage = std::make_unique<Stage>(theme, fleet(std::move(status)));
+    stage->clusters.at(0).offline().nextInventory = gatewayServices();
     stage->clusters.at(0).offline().servers = std::move(servers);
-    showPage(*stage, "Replication");
+    showPage(*stage, "Products");
     return stage->window.get();
 }
 
 QWidget* serviceLog(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
-    openGateways(stage, theme, "Services", [](fixtures::OfflineOffers& offline) {
+    openGateways(stage, theme, "Products", [](fixtures::OfflinePlatform& offline) {
         offline.sets = {{.id = QStringLiteral("properties")}}; // else no log is offered
         int minutesAgo = 12;
         for (const char* text :
@@ -349,7 +429,7 @@ QWidget* installFiles(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     add("activation.host_access_for_the_cloud-14.2.0 (1).jaw", line + "\nsha256:" + sum);
     add("activation.terminal_id_manager-14.1.0.jaw", "PK");
     add("activation.security_proxy-14.1.0.jaw", line);
-    stage->window->findChild<ui::ActivationsPage*>()->install(paths);
+    stage->window->findChild<ui::ActivationTable*>()->install(paths);
     return stage->window->findChild<QDialog*>();
 }
 
@@ -383,7 +463,7 @@ QWidget* removeFile(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 /// Removing the web server in front of a cluster.
 QWidget* webServer(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
-    openGateways(stage, theme, "Services", [](fixtures::OfflineOffers& offline) {
+    openGateways(stage, theme, "Products", [](fixtures::OfflinePlatform& offline) {
         offline.sets = {{.id = QStringLiteral("properties"),
                          .properties = {{.key = QStringLiteral("management.server.iis.url"),
                                          .value = QStringLiteral("https://web.example.com"),
@@ -402,7 +482,7 @@ QWidget* webServer(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 
 QWidget* properties(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
-    openGateways(stage, theme, "Services");
+    openGateways(stage, theme, "Products");
     const auto property = [](const char* key, const char* value, const char* what) {
         return product::Property{.key = QString::fromLatin1(key),
                                  .value = QString::fromLatin1(value),
@@ -418,6 +498,7 @@ QWidget* properties(std::unique_ptr<Stage>& stage, ui::Theme& theme)
              property("server.compression.enabled", "false", "Compress responses"),
              property("session.timeout.minutes", "30", "Idle timeout of a session"),
              property("websocket.allowed.origins", "", "Origins that may open websockets")}}};
+    stage->clusters.at(0).offline().sets[0].properties[1].type = product::PropertyType::Boolean;
     auto* dialog = new ui::PropertyDialog(
         stage->context, stage->clusters.at(0),
         {QStringLiteral("service"), {}, QStringLiteral("session-server")}, stage->window.get());
@@ -434,6 +515,9 @@ QWidget* properties(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 std::vector<Scene> productScenes()
 {
     return {{QStringLiteral("products"), products},
+            {QStringLiteral("products-redeploy"), pendingRedeploy},
+            {QStringLiteral("products-licences"), licences},
+            {QStringLiteral("overview-products"), overviewOfProducts},
             {QStringLiteral("products-alike"), alike},
             {QStringLiteral("products-empty"), noProducts},
             {QStringLiteral("backups-empty"), noBackups},

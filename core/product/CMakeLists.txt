@@ -4,6 +4,7 @@ quorate_library(NAME product
     Activation.cpp
     BackupRecord.cpp
     Backups.cpp
+    InstalledProducts.cpp
     JudgeActivations.cpp
     Licence.cpp
     LogText.cpp
@@ -12,6 +13,8 @@ quorate_library(NAME product
     Properties.cpp
     Replication.cpp
     RepositoryState.cpp
+    RunningServices.cpp
+    Summary.cpp
     UpdateBoard.cpp
     VersionOffers.cpp
   LINKS quorate::domain)

@@ -74,10 +74,10 @@ private:
             return refuse(std::move(out), Text::tr("Already installed on every node"));
         }
         out.replaces = replaced;
-        out.text =
-            replaced ? Text::tr("Supersedes %1. Remove %1 afterwards, or users may be disconnected")
-                           .arg(replaced->toString())
-                     : Text::tr("New product");
+        out.text = replaced
+                       ? Text::tr("Supersedes %1, which may disconnect users until it is removed")
+                             .arg(replaced->toString())
+                       : Text::tr("New product");
         if (out.file->opaque) {
             out.severity = Severity::Warning;
             out.text = Text::sentences({out.text, Text::tr("Quorate can read only the name of this "

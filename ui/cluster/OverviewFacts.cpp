@@ -93,6 +93,26 @@ void addConnection(std::vector<AttentionItem>& items, const service::ClusterStat
     }
 }
 
+/// A condition, and the nodes that report it.
+using SharedCondition = std::pair<Condition, QStringList>;
+
+AttentionItem conditionItem(const SharedCondition& shared)
+{
+    const Condition& condition = shared.first;
+    StateMark mark{Glyph::Info, Tone::Muted, {}};
+    if (condition.severity == Severity::Error) {
+        mark = {Glyph::Cross, Tone::Bad, {}};
+    } else if (condition.severity == Severity::Warning) {
+        mark = {Glyph::Triangle, Tone::Warn, {}};
+    }
+    const QString text =
+        Text::layout("%1: %2").arg(Text::list(shared.second), condition.text).translated();
+    if (condition.id == QLatin1String("obsolete-activation")) {
+        return item("products", mark, text, QObject::tr("Show products"));
+    }
+    return item("nodes", mark, text);
+}
+
 void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& status)
 {
     for (const auto& verdict : status.assessment.verdicts) {
@@ -102,6 +122,7 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
             items.push_back(item("nodes", mark, verdict.text.translated()));
         }
     }
+    std::vector<SharedCondition> conditions;
     for (const NodeRecord& record : status.snapshot->nodes) {
         // A node outside the cluster has no leader, for example, but that is no fault of the
         // cluster.
@@ -116,14 +137,12 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
                 || condition.id == kCleanupTaskNote) {
                 continue; // listed above, as the reason or as a need
             }
-            const StateMark mark = condition.severity == Severity::Error
-                                       ? StateMark{Glyph::Cross, Tone::Bad, {}}
-                                   : condition.severity == Severity::Warning
-                                       ? StateMark{Glyph::Triangle, Tone::Warn, {}}
-                                       : StateMark{Glyph::Info, Tone::Muted, {}};
-            items.push_back(
-                item("nodes", mark,
-                     QStringLiteral("%1: %2").arg(record.name, condition.text.translated())));
+            const auto known = std::ranges::find(conditions, condition, &SharedCondition::first);
+            if (known == conditions.end()) {
+                conditions.emplace_back(condition, QStringList{record.name});
+            } else {
+                known->second.append(record.name);
+            }
         }
         const auto disk = record.last->self.diskFreeBytes;
         if (disk && *disk < kDiskLowBytes
@@ -134,6 +153,7 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
                          .arg(record.name, bytesText(*disk))));
         }
     }
+    std::ranges::transform(conditions, std::back_inserter(items), conditionItem);
 }
 
 void addPackages(std::vector<AttentionItem>& items, const service::ClusterStatus& status)

@@ -2,8 +2,12 @@
 #include "ui/cluster/OverviewPane.h"
 
 #include "core/domain/Figures.h"
+#include "core/domain/PlatformFacts.h"
 #include "core/platform/feature/Licences.h"
+#include "core/platform/feature/Metering.h"
 #include "core/platform/feature/Products.h"
+#include "core/platform/feature/Workloads.h"
+#include "core/product/RunningServices.h"
 #include "core/service/alert/ActivityFeed.h"
 #include "core/service/alert/UpdateWatch.h"
 #include "core/service/certificate/ExchangeService.h"
@@ -41,12 +45,28 @@ void addDifferences(std::vector<AttentionItem>& items, const product::Parity& pa
 {
     const auto add = [&](product::Mend::Kind kind, const QString& text) {
         if (std::ranges::count(parity.mends, kind, &product::Mend::kind) > 0) {
-            items.push_back({QStringLiteral("activations"), Glyph::Triangle, Tone::Warn, text,
+            items.push_back({QStringLiteral("products"), Glyph::Triangle, Tone::Warn, text,
                              OverviewPane::tr("Show products")});
         }
     };
     add(product::Mend::Kind::Copy, OverviewPane::tr("The nodes have different products"));
     add(product::Mend::Kind::Trust, OverviewPane::tr("The nodes trust different certificates"));
+}
+
+Async<Inventory> askInventory(service::ClusterService& cluster)
+{
+    return platform::askOffered<platform::Workloads>(
+        cluster.platform(), [](platform::Workloads& of) { return of.inventory({}); });
+}
+
+void addPendingRedeploys(std::vector<AttentionItem>& items, const product::Summary& services)
+{
+    for (const product::Finding& finding : services.findings) {
+        if (finding.remedy == product::Finding::Remedy::Redeploy) {
+            items.push_back({QStringLiteral("products"), Glyph::Triangle, Tone::Warn,
+                             finding.text.translated(), OverviewPane::tr("Show products")});
+        }
+    }
 }
 
 void addChange(std::vector<KeyValueItem>& items, const service::ChangeProgress& change)
@@ -86,6 +106,7 @@ OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidg
               }
           },
           kLicencesEvery)
+    , m_services(*this, context.clock, askInventory, [this] { refresh(); })
     , m_products(*this, context.clock, service::lookAtProducts, [this] {
         if (m_products.value()) {
             refresh();
@@ -113,6 +134,12 @@ OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidg
                           tr("Quorate is contacting the nodes in the cluster file."));
     tableCard->add(m_table, 1);
     column->addWidget(tableCard);
+    m_metering = new AttentionList(context.theme, this);
+    m_metering->setObjectName(QStringLiteral("meteringLink"));
+    m_metering->setItems({{QStringLiteral("metering"), Glyph::Activity, Tone::Muted,
+                           tr("This cluster reports its usage."), tr("Show metering")}});
+    connect(m_metering, &AttentionList::actionChosen, this, &Pane::linkChosen);
+    column->addWidget(m_metering);
     column->addWidget(makeBottomRow());
     column->addStretch(1);
 
@@ -204,6 +231,7 @@ void OverviewPane::onOtherCluster()
 {
     m_choice->forget();
     m_licences.forget();
+    m_services.forget();
     m_products.forget();
     if (cluster() != nullptr) {
         connect(cluster(), &service::ClusterService::changeProgressed, this,
@@ -214,6 +242,8 @@ void OverviewPane::onOtherCluster()
 void OverviewPane::refresh()
 {
     m_incident->showCluster(cluster());
+    m_metering->setVisible(cluster() != nullptr
+                           && cluster()->platform().offered<platform::Metering>().has_value());
     if (cluster() == nullptr) {
         m_model->setRows({});
         return;
@@ -248,6 +278,7 @@ void OverviewPane::refreshAttention(const service::ClusterStatus& status)
         const auto more = attentionOf(*licences, now);
         attention.insert(attention.end(), more.begin(), more.end());
     }
+    refreshProducts(status, attention);
     // During a run or an incident, nobody should be invited to upgrade.
     if (!status.lease && !m_context.runs.activeRun(status.identity.id)
         && status.assessment.service.problems.empty() && status.assessment.unknown == 0) {
@@ -256,11 +287,30 @@ void OverviewPane::refreshAttention(const service::ClusterStatus& status)
                               : attentionOf(m_context.updates->of(status.identity.id), now),
                           std::back_inserter(attention));
     }
+    m_attention->setItems(attention);
+    m_findings->setTitle(tr("All findings (%1)").arg(attention.size()));
+    m_attentionCard->setVisible(!attention.empty());
+}
+
+void OverviewPane::refreshProducts(const service::ClusterStatus& status,
+                                   std::vector<AttentionItem>& attention)
+{
+    // Only an appliance says whether its services need a redeploy.
+    const PlatformFacts& facts = quorate::factsOf(status.identity.platform);
     bool coversProducts = !cluster()->platform().offered<platform::Products>();
     if (status.lease || cluster()->activeChange()) {
         m_products.forget(); // the nodes differ while they are changed one by one
-    } else if (status.connection == service::ConnectionState::Connected && !coversProducts) {
-        m_products.keepUp(cluster());
+        m_services.forget();
+    } else if (status.nodesReachable > 0) {
+        if (!facts.offersTasks && !facts.listsWorkloads) {
+            m_services.keepUp(cluster());
+        }
+        if (status.connection == service::ConnectionState::Connected && !coversProducts) {
+            m_products.keepUp(cluster());
+        }
+    }
+    if (const auto& services = m_services.value()) {
+        addPendingRedeploys(attention, product::summaryOf(*services, *status.snapshot));
     }
     if (const auto& products = m_products.value()) {
         const product::Parity parity = product::parityOf(*status.snapshot, *products);
@@ -268,9 +318,6 @@ void OverviewPane::refreshAttention(const service::ClusterStatus& status)
         coversProducts = parity.unseen.isEmpty();
     }
     m_scope = coversProducts ? tr("Services") : tr("Services and products");
-    m_attention->setItems(attention);
-    m_findings->setTitle(tr("All findings (%1)").arg(attention.size()));
-    m_attentionCard->setVisible(!attention.empty());
 }
 
 void OverviewPane::refreshDetails(const service::ClusterStatus& status)

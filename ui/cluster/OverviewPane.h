@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/domain/Inventory.h"
 #include "core/product/Activation.h"
 #include "ui/cluster/NodeTable.h"
 #include "ui/cluster/OverviewFacts.h"
@@ -34,6 +35,8 @@ protected:
 
 private:
     void refreshAttention(const service::ClusterStatus& status);
+    void refreshProducts(const service::ClusterStatus& status,
+                         std::vector<AttentionItem>& attention);
     void refreshDetails(const service::ClusterStatus& status);
     void refreshWork();
     void refreshEvents();
@@ -44,6 +47,7 @@ private:
     const UiContext& m_context;
     NodeActions& m_actions;
     Reading<product::LicenceList> m_licences;
+    Reading<Inventory> m_services;
     Reading<std::vector<product::NodeProducts>> m_products;
     IncidentCard* m_incident = nullptr;
     Card* m_attentionCard = nullptr;
@@ -57,6 +61,7 @@ private:
     KeyValueList* m_details = nullptr;
     QString m_scope; ///< what the findings do not cover
     AttentionList* m_attention = nullptr;
+    AttentionList* m_metering = nullptr;
     TableView* m_table = nullptr;
     NodeTableModel* m_model = nullptr;
     NodeChoice* m_choice = nullptr;

@@ -1,16 +1,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME ui_products
   SOURCES
-    ActivationsPage.cpp
-    ActivationsPage.h
+    ActivationTable.cpp
+    ActivationTable.h
     BackupsPage.cpp
     BackupsPage.h
-    LicencesPage.cpp
-    LicencesPage.h
+    ChangeRow.cpp
+    ChangeRow.h
+    ItemCard.cpp
+    ItemCard.h
+    ItemTable.cpp
+    ItemTable.h
+    LicenceTable.cpp
+    LicenceTable.h
     LogDialog.cpp
     LogDialog.h
-    MatrixView.cpp
-    MatrixView.h
     MembersPage.cpp
     MembersPage.h
     NodePages.cpp
@@ -22,11 +26,10 @@ quorate_library(NAME ui_products
     PropertyDialog.h
     PropertyEditor.cpp
     PropertyEditor.h
-    ReplicationPage.cpp
-    ReplicationPage.h
-    ServicesPage.cpp
-    ServicesPage.h
-    ServiceTables.cpp
+    ServerTable.cpp
+    ServerTable.h
+    ServiceTable.cpp
+    ServiceTable.h
     TabbedPane.cpp
     TabbedPane.h
     WebServerDialog.cpp

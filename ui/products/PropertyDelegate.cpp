@@ -60,4 +60,13 @@ QWidget* PropertyDelegate::createEditor(QWidget* parent, const QStyleOptionViewI
     return editor;
 }
 
+/// A check box is clicked where `paint` has drawn it.
+bool PropertyDelegate::editorEvent(QEvent* event, QAbstractItemModel* model,
+                                   const QStyleOptionViewItem& option, const QModelIndex& index)
+{
+    QStyleOptionViewItem padded = option;
+    padded.rect.adjust(m_theme.px(kCellPadding), 0, -m_theme.px(kCellPadding), 0);
+    return QStyledItemDelegate::editorEvent(event, model, padded, index);
+}
+
 } // namespace quorate::ui

@@ -12,10 +12,10 @@
 #include "ui/common/widget/Notices.h"
 #include "ui/products/PropertyDelegate.h"
 
-#include <QCheckBox>
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QHeaderView>
+#include <QMenu>
 #include <QPushButton>
 #include <QTableWidget>
 #include <QVBoxLayout>
@@ -46,6 +46,7 @@ PropertyDialog::PropertyDialog(const UiContext& context, service::ClusterService
     : QDialog(parent)
     , m_context(context)
     , m_cluster(cluster.status()->identity.id)
+    , m_isDescribed(quorate::factsOf(cluster.status()->identity.platform).offersTasks)
     , m_editor(new PropertyEditor(cluster, service, this))
 {
     const Theme& theme = context.theme;
@@ -73,9 +74,6 @@ PropertyDialog::PropertyDialog(const UiContext& context, service::ClusterService
     m_diff->setWordWrap(true);
     column->addWidget(m_diff);
     makeButtons();
-    // A system definition has no dry run, and its redeploy is a task of its own.
-    m_try->setHidden(quorate::factsOf(cluster.status()->identity.platform).offersTasks);
-    m_redeploy->setEnabled(!m_try->isHidden());
 
     connect(m_editor, &PropertyEditor::changed, this, &PropertyDialog::refill,
             Qt::QueuedConnection); // the edited cell is still in use
@@ -87,7 +85,7 @@ PropertyDialog::PropertyDialog(const UiContext& context, service::ClusterService
                     return;
                 }
                 m_diff->setText(tr("In progress: %1").arg(progress.step.translated()));
-                m_try->setEnabled(false);
+                m_more->setEnabled(false);
                 m_apply->setEnabled(false);
             });
     connect(m_sets, &QComboBox::activated, m_editor, &PropertyEditor::choose);
@@ -126,7 +124,7 @@ void PropertyDialog::makeTable()
     connect(m_table->itemDelegate(), &QAbstractItemDelegate::closeEditor, this,
             [this] { showChanges(); });
     connect(m_table, &QTableWidget::itemClicked, this, [this](QTableWidgetItem* item) {
-        if (item->column() == ValueColumn) {
+        if (item->flags().testFlag(Qt::ItemIsEditable)) {
             m_table->editItem(item);
         }
     });
@@ -147,19 +145,19 @@ void PropertyDialog::makeButtons()
     m_remove = add(tr("Remove"), "removePropertyButton");
     m_undo = add(tr("Undo"), "undoPropertyButton");
     row->addStretch(1);
-    m_redeploy = new QCheckBox(tr("Redeploy afterwards"), this);
-    m_redeploy->setObjectName(QStringLiteral("redeployCheck"));
-    row->addWidget(m_redeploy);
-    m_try = add(tr("Dry run"), "tryPropertiesButton");
-    m_try->setToolTip(tr("The cluster validates the changes without saving them"));
-    m_apply = add(tr("Apply…"), "applyPropertiesButton");
+    m_apply = add(m_isDescribed ? tr("Save…") : tr("Save and redeploy…"), "applyPropertiesButton");
+    m_apply->setProperty("kind", QStringLiteral("primary"));
+    m_more = add(tr("More"), "morePropertiesButton");
+    m_more->setMenu(new QMenu(m_more));
+    m_more->menu()
+        ->addAction(tr("Save without redeploying…"), this, [this] { apply(false); })
+        ->setObjectName(QStringLiteral("saveOnlyAction"));
     auto* close = add(tr("Close"), "closePropertiesButton");
     static_cast<QVBoxLayout*>(layout())->addLayout(row);
     connect(more, &QPushButton::clicked, this, &PropertyDialog::addProperty);
     connect(m_remove, &QPushButton::clicked, this, &PropertyDialog::removeProperty);
     connect(m_undo, &QPushButton::clicked, m_editor, &PropertyEditor::undo);
-    connect(m_try, &QPushButton::clicked, this, &PropertyDialog::tryOut);
-    connect(m_apply, &QPushButton::clicked, this, &PropertyDialog::apply);
+    connect(m_apply, &QPushButton::clicked, this, [this] { apply(!m_isDescribed); });
     connect(close, &QPushButton::clicked, this, &QDialog::reject);
 }
 
@@ -214,9 +212,9 @@ void PropertyDialog::showChanges(const product::PropertyEdits& typed)
                         : tr("Changes to apply:\n%1").arg(product::diffText(changes).translated()));
     m_diff->setTone(!problem.isEmpty() ? Tone::Bad : changes.empty() ? Tone::Muted : Tone::Plain);
     m_undo->setEnabled(m_editor->canUndo());
-    m_try->setEnabled(!m_isSending && !changes.empty() && problem.isEmpty());
-    m_apply->setEnabled(m_try->isEnabled());
-    m_redeploy->setVisible(m_redeploy->isEnabled() && !m_editor->set().redeploysItself);
+    m_apply->setEnabled(!m_isSending && !changes.empty() && problem.isEmpty());
+    m_more->setEnabled(m_apply->isEnabled());
+    m_more->setVisible(!m_isDescribed && !m_editor->set().redeploysItself);
 }
 
 void PropertyDialog::fillRow(int row, const product::Property& property)
@@ -233,6 +231,11 @@ void PropertyDialog::fillRow(int row, const product::Property& property)
     put(KeyColumn, property.key, false);
     auto* value =
         put(ValueColumn, isSecret && !isEdited ? hidden() : m_editor->valueOf(property.key), true);
+    if (property.type == product::PropertyType::Boolean
+        && (value->text() == u"true" || value->text() == u"false")) {
+        value->setFlags(value->flags() & ~Qt::ItemIsEditable);
+        value->setCheckState(value->text() == u"true" ? Qt::Checked : Qt::Unchecked);
+    }
     QFont font = value->font();
     font.setBold(isEdited);
     font.setStrikeOut(m_editor->isRemoved(property.key) && !property.usual);
@@ -245,7 +248,10 @@ void PropertyDialog::onCellChanged(int row, int column)
     if (m_isFilling || column != ValueColumn) {
         return;
     }
-    m_editor->edit(m_table->item(row, KeyColumn)->text(), m_table->item(row, column)->text());
+    const QTableWidgetItem* item = m_table->item(row, column);
+    const QString flag = item->checkState() == Qt::Checked ? u"true"_qs : u"false"_qs;
+    m_editor->edit(m_table->item(row, KeyColumn)->text(),
+                   item->flags().testFlag(Qt::ItemIsEditable) ? item->text() : flag);
 }
 
 void PropertyDialog::addProperty()
@@ -272,30 +278,10 @@ void PropertyDialog::removeProperty()
     }
 }
 
-void PropertyDialog::tryOut()
-{
-    deliver(
-        m_editor->tryOut(), this, [this, tried = m_editor->changes()](const Result<bool>& taken) {
-            m_noticeHoldsFor = tried;
-            if (const QStringList added = m_editor->addedKeys(); taken && !added.isEmpty()) {
-                m_notice->setNotice(
-                    Glyph::Triangle, Tone::Warn,
-                    Text::sentences({tr("Dry run: nothing was saved."), unknownNamesText(added)})
-                        .translated());
-            } else if (taken) {
-                m_notice->setNotice(
-                    Glyph::Check, Tone::Ok,
-                    tr("Dry run passed: the cluster would accept the changes. Nothing was saved."));
-            } else {
-                m_notice->setError(taken.error());
-            }
-        });
-}
-
 /// Reloads first, so that concurrent changes are shown before they are overwritten.
-void PropertyDialog::apply()
+void PropertyDialog::apply(bool redeploy)
 {
-    deliver(m_editor->read(), this, [this](const Result<bool>& newer) {
+    deliver(m_editor->read(), this, [this, redeploy](const Result<bool>& newer) {
         if (!newer) {
             m_notice->setError(newer.error());
         } else if (*newer) {
@@ -311,18 +297,34 @@ void PropertyDialog::apply()
                 Glyph::Triangle, Tone::Warn,
                 tr("These properties have changed since you opened them:\n%1\n%2")
                     .arg(product::diffText(m_editor->theirs()).translated(), advice));
+        } else if (m_isDescribed) {
+            send(redeploy);
         } else {
-            send();
+            tryAndSend(redeploy);
         }
     });
 }
 
-void PropertyDialog::send()
+/// The cluster validates the changes first, so that nobody confirms what it would refuse.
+void PropertyDialog::tryAndSend(bool redeploy)
+{
+    deliver(m_editor->tryOut(), this,
+            [this, redeploy, tried = m_editor->changes()](const Result<bool>& taken) {
+                if (!taken) {
+                    m_noticeHoldsFor = tried;
+                    m_notice->setError(taken.error());
+                } else if (tried == m_editor->changes()) {
+                    send(redeploy);
+                }
+            });
+}
+
+void PropertyDialog::send(bool redeploy)
 {
     const auto changes = m_editor->changes();
-    const bool isActivated = m_redeploy->isChecked() || m_editor->set().redeploysItself;
-    const bool isRedeployed = m_redeploy->isChecked() && !m_editor->set().redeploysItself;
-    service::Change change = m_editor->change(m_redeploy->isChecked());
+    const bool isActivated = redeploy || m_editor->set().redeploysItself;
+    const bool isRedeployed = redeploy && !m_editor->set().redeploysItself;
+    service::Change change = m_editor->change(redeploy);
     if (const QStringList added = m_editor->addedKeys(); !added.isEmpty()) {
         change.risks.append(unknownNamesText(added));
     }
@@ -330,11 +332,12 @@ void PropertyDialog::send()
         m_noticeHoldsFor.reset();
         m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Applying the changes…"));
     };
-    askChange(m_context, this, {m_cluster, std::move(change), tr("Apply"), showApplying},
+    const QString verb = isActivated ? tr("Save and redeploy") : tr("Save");
+    askChange(m_context, this, {m_cluster, std::move(change), verb, showApplying},
               [this, changes, isActivated, isRedeployed](const Result<int>& done) {
                   onSent(changes, done, isRedeployed);
                   if (done) {
-                      showPending(!isActivated && m_redeploy->isEnabled());
+                      showPending(!isActivated && !m_isDescribed);
                   }
               });
 }
@@ -352,7 +355,7 @@ void PropertyDialog::onSent(const std::vector<product::PropertyChange>& made,
         m_noticeHoldsFor.reset();
         m_notice->setError(done.error());
     }
-    // Apply is disabled now, and would take the keyboard focus with it.
+    // Save is disabled now, and would take the keyboard focus with it.
     activateWindow();
     m_table->setFocus();
     read();

@@ -6,7 +6,6 @@
 
 #include <QDialog>
 
-class QCheckBox;
 class QComboBox;
 class QPushButton;
 class QTableWidget;
@@ -37,9 +36,9 @@ private:
     void onCellChanged(int row, int column);
     void addProperty();
     void removeProperty();
-    void tryOut();
-    void apply();
-    void send();
+    void apply(bool redeploy);
+    void tryAndSend(bool redeploy);
+    void send(bool redeploy);
     void onSent(const std::vector<product::PropertyChange>& made, const Result<int>& done,
                 bool isRedeployed);
     void showSaved(const QString& text);
@@ -48,16 +47,16 @@ private:
 
     const UiContext& m_context;
     ClusterId m_cluster;
+    bool m_isDescribed; ///< such a system has no dry run, and its redeploy is a task of its own
     PropertyEditor* m_editor = nullptr;
     QComboBox* m_sets = nullptr;
     QTableWidget* m_table = nullptr;
     NoticeBar* m_notice = nullptr;
     NoticeBar* m_pending = nullptr; ///< saved changes that need a redeploy
     TextLabel* m_diff = nullptr;
-    QCheckBox* m_redeploy = nullptr;
     QPushButton* m_undo = nullptr;
     QPushButton* m_remove = nullptr;
-    QPushButton* m_try = nullptr;
+    QPushButton* m_more = nullptr;
     QPushButton* m_apply = nullptr;
     std::vector<product::PropertyChange> m_made; ///< the last applied changes, for reverting
     /// The unsaved changes for which the notice holds. Any other edit withdraws it.

@@ -2,15 +2,11 @@
 #include "ui/products/TabbedPane.h"
 
 #include "ui/cluster/TaskBar.h"
-#include "ui/common/Format.h"
-#include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
-#include "ui/products/Outcome.h"
+#include "ui/products/ChangeRow.h"
 
 #include <QTabBar>
 #include <QVBoxLayout>
-
-#include <algorithm>
 
 namespace quorate::ui {
 namespace {
@@ -19,7 +15,6 @@ constexpr int kPagesSideMargin = 20; ///< pixels at 100 %
 constexpr int kPagesMargin = 16;
 constexpr int kMarginAboveTabs = 8;
 constexpr int kPagesSpacing = 12;
-constexpr qint64 kUnitsPerStep = 100;
 
 } // namespace
 
@@ -27,7 +22,7 @@ TabbedPane::TabbedPane(const UiContext& context, const char* tabsName, QWidget* 
     : Pane(parent)
     , m_theme(context.theme)
     , m_tabs(new QTabBar(this))
-    , m_progress(new ProgressRow(m_theme, this))
+    , m_progress(new ChangeRow(m_theme, this))
     , m_stack(new PageStack(this))
     , m_tasks(new TaskBar(context, "", this))
 {
@@ -38,18 +33,11 @@ TabbedPane::TabbedPane(const UiContext& context, const char* tabsName, QWidget* 
     m_tabs->setDrawBase(false);
     m_tabs->setExpanding(false);
     column->addWidget(m_tabs);
-    m_progress->setObjectName(QStringLiteral("changeProgress"));
-    m_progress->hide();
     column->addWidget(m_progress);
     column->addWidget(m_stack, 1);
     column->addWidget(m_tasks);
     connect(m_tabs, &QTabBar::currentChanged, m_stack, &PageStack::setCurrentIndex);
     connect(m_tabs, &QTabBar::currentChanged, this, &TabbedPane::showTasks);
-    connect(m_progress, &ProgressRow::cancelRequested, this, [this] {
-        if (cluster() != nullptr && cluster()->stopChange()) {
-            m_progress->setCancellable(false);
-        }
-    });
 }
 
 void TabbedPane::addPage(const char* name, const QString& title, Pane* page, IsOffered isOffered,
@@ -91,14 +79,7 @@ void TabbedPane::tick()
 
 void TabbedPane::onOtherCluster()
 {
-    m_progress->hide();
-    if (cluster() != nullptr) {
-        connect(cluster(), &service::ClusterService::changeProgressed, this,
-                &TabbedPane::showProgress);
-        if (const auto& change = cluster()->activeChange()) {
-            showProgress(*change);
-        }
-    }
+    m_progress->setCluster(cluster());
     for (const Page& page : m_pages) {
         page.pane->setCluster(cluster());
     }
@@ -131,25 +112,6 @@ void TabbedPane::showTasks()
     m_stack->setVisible(!isAlone);
     m_tasks->setPlace({page.tasks, isAlone});
     static_cast<QVBoxLayout*>(layout())->setStretchFactor(m_tasks, isAlone ? 1 : 0);
-}
-
-void TabbedPane::showProgress(const service::ChangeProgress& progress)
-{
-    if (!progress.ended) {
-        clearOutcomes(*this);
-    }
-    m_progress->setVisible(!progress.ended);
-    m_progress->setTitle(progress.title.translated());
-    ProgressRow::Progress shown;
-    shown.isBytes = false;
-    shown.total = kUnitsPerStep * progress.steps;
-    shown.done = qint64(double(kUnitsPerStep) * (progress.done + progress.progress));
-    // The step comes last, because its list of files may be elided.
-    shown.state = dotted(
-        {tr("Step %1 of %2").arg(std::min(progress.done + 1, progress.steps)).arg(progress.steps),
-         progress.message.translated(), progress.step.translated()});
-    m_progress->setProgress(shown);
-    m_progress->setCancellable(progress.steps > 1);
 }
 
 } // namespace quorate::ui

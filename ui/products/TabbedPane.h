@@ -11,8 +11,8 @@ class QTabBar;
 
 namespace quorate::ui {
 
+class ChangeRow;
 class PageStack;
-class ProgressRow;
 class TaskBar;
 
 /// A pane with a page for each thing that the cluster's platform offers. It also shows the change
@@ -47,7 +47,6 @@ protected:
 
 private:
     void showTasks();
-    void showProgress(const service::ChangeProgress& progress);
     [[nodiscard]] Pane* shownPage() const;
 
     struct Page {
@@ -58,7 +57,7 @@ private:
     const Theme& m_theme;
     std::vector<Page> m_pages;
     QTabBar* m_tabs;
-    ProgressRow* m_progress;
+    ChangeRow* m_progress;
     PageStack* m_stack;
     TaskBar* m_tasks;
 };

@@ -4,6 +4,7 @@
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/base/PlainFile.h"
 #include "core/platform/feature/Licences.h"
+#include "core/product/InstalledProducts.h"
 #include "core/service/change/ProductChanges.h"
 
 #include <QFileInfo>
@@ -58,7 +59,7 @@ QJsonArray productsJson(const Nodes& nodes)
     return list;
 }
 
-void sayMatrix(const product::Matrix& matrix, const QStringList& unseen)
+void sayMatrix(const product::Matrix& matrix)
 {
     TextList head{QStringLiteral(" "), Text::tr("PRODUCT"), Text::tr("TYPE")};
     for (const QString& name : matrix.names) {
@@ -77,17 +78,10 @@ void sayMatrix(const product::Matrix& matrix, const QStringList& unseen)
         rows.push_back(line);
     }
     printTable(head, rows);
-    const QStringList odd = matrix.oddNodes();
-    if (!unseen.isEmpty()) {
-        print(Text::tr("? The products on %1 are unknown").arg(Text::list(unseen)));
+    if (const QStringList odd = matrix.oddNodes(); !odd.isEmpty()) {
+        print(Text::tr("Out of sync: %1. Run \"quoratectl product compare\" for details.")
+                  .arg(Text::list(odd)));
     }
-    if (odd.isEmpty() && !unseen.isEmpty()) {
-        return;
-    }
-    print(odd.isEmpty()
-              ? Text::tr("All nodes are in sync.")
-              : Text::tr("Out of sync: %1. Run \"quoratectl product compare\" for details.")
-                    .arg(Text::list(odd)));
 }
 
 /// Reads and checks the activation files without sending anything.
@@ -186,13 +180,17 @@ void listProducts(Session& session)
                                      const Nodes& nodes) {
         const QStringList unseen = product::parityOf(*status->snapshot, nodes).unseen;
         const auto matrix = product::productMatrix(*status->snapshot, nodes, session.now());
+        const Text sentence =
+            product::sentenceOf(product::summaryOf(nodes, *status->snapshot, session.now()));
         if (session.arguments().json()) {
             printJson(
                 {{QStringLiteral("nodes"), productsJson(nodes)},
+                 {QStringLiteral("sentence"), sentence.english()},
                  {QStringLiteral("differences"), matrix.differences()},
                  {QStringLiteral("oddNodes"), QJsonArray::fromStringList(matrix.oddNodes())}});
         } else {
-            sayMatrix(matrix, unseen);
+            print(sentence);
+            sayMatrix(matrix);
         }
         session.end(unseen.isEmpty() ? kDone : kRefused);
     });
@@ -214,6 +212,9 @@ void addProducts(Session& session)
         } else if (!choice.refusal.isEmpty()) {
             session.endWith(makeError(ErrorKind::Precondition, QStringLiteral("activation-refused"),
                                       choice.refusal, Text::tr("Nothing was sent")));
+        } else if (session.arguments().has("--remove-obsolete")) {
+            const QString keepIn = service::activationFolder(session.services().home());
+            carryOut(session, cluster, service::replaceActivations(choice, nodes, *status, keepIn));
         } else {
             carryOut(session, cluster, service::installActivations(choice, *status));
         }
@@ -299,13 +300,16 @@ void showLicences(Session& session, const product::LicenceList& list)
                         licence.count ? QString::number(*licence.count) : QStringLiteral("-"),
                         licence.nodes.join(QStringLiteral(", ")), licence.note});
     }
+    const Text sentence = product::sentenceOf(product::summaryOf(list, session.now()));
     if (session.arguments().json()) {
         printJson(
             {{QStringLiteral("licences"), items},
+             {QStringLiteral("sentence"), sentence.english()},
              {QStringLiteral("problems"), QJsonArray::fromStringList(english(list.problems))}});
     } else if (rows.empty()) {
-        print(Text::tr("No node reports a licence."));
+        print(sentence);
     } else {
+        print(sentence);
         printTable({Text::tr("LICENCE"), Text::tr("STATE"), Text::tr("EXPIRES"), Text::tr("COUNT"),
                     Text::tr("NODES"), Text::tr("NOTE")},
                    rows);
@@ -345,7 +349,9 @@ Commands productCommands()
         {"product add",
          "FILE...",
          Text::tr("Install activation files on the nodes that do not have them"),
-         {kYesOption, kDryRunOption},
+         {{"--remove-obsolete", "", Text::tr("then remove the files that they supersede")},
+          kYesOption,
+          kDryRunOption},
          inSession(addProducts)},
         {"product remove",
          "FILE",

@@ -3,6 +3,7 @@
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/base/PlainFile.h"
+#include "core/product/Summary.h"
 #include "core/service/change/ReplicationChanges.h"
 
 #include <QFileInfo>
@@ -88,9 +89,13 @@ void showReplication(Session& session)
             texts.append(QJsonObject{{QStringLiteral("severity"), toString(finding.severity)},
                                      {QStringLiteral("text"), finding.text.english()}});
         }
+        const Text sentence = product::headlineOf({product::summaryOf(states)}).text;
         if (session.arguments().json()) {
-            printJson({{QStringLiteral("servers"), servers}, {QStringLiteral("findings"), texts}});
+            printJson({{QStringLiteral("servers"), servers},
+                       {QStringLiteral("findings"), texts},
+                       {QStringLiteral("sentence"), sentence.english()}});
         } else {
+            print(Text::sentences({sentence}));
             printTable({Text::tr("SERVER"), Text::tr("ROLE"), Text::tr("VENDOR TERM"),
                         Text::tr("TRANSPORT"), Text::tr("TESTS PASSED")},
                        rows);

@@ -4,6 +4,7 @@
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/platform/feature/Workloads.h"
+#include "core/product/RunningServices.h"
 #include "core/service/cluster/StatusWords.h"
 
 #include <QJsonArray>
@@ -36,8 +37,9 @@ QJsonObject eventJson(const ClusterEvent& event)
         {QStringLiteral("count"), event.count}};
 }
 
-void sayInventory(Session& session, const Inventory& inventory)
+void sayInventory(Session& session, const Inventory& inventory, const ClusterSnapshot& snapshot)
 {
+    const Text sentence = product::sentenceOf(product::summaryOf(inventory, snapshot));
     if (session.arguments().json()) {
         QJsonArray workloads;
         QJsonArray events;
@@ -47,10 +49,13 @@ void sayInventory(Session& session, const Inventory& inventory)
         for (const ClusterEvent& event : inventory.events) {
             events.append(eventJson(event));
         }
-        printJson({{QStringLiteral("workloads"), workloads}, {QStringLiteral("events"), events}});
+        printJson({{QStringLiteral("workloads"), workloads},
+                   {QStringLiteral("events"), events},
+                   {QStringLiteral("sentence"), sentence.english()}});
         session.end(kDone);
         return;
     }
+    print(sentence);
     std::vector<TextList> rows;
     for (const Workload& workload : inventory.workloads) {
         rows.push_back(
@@ -82,13 +87,17 @@ void listServices(Session& session)
     session.withFreshStatus(
         [&session](service::ClusterService& cluster, const service::StatusPtr& status) {
             const Text silence = service::silenceText(*status);
-            if (!silence.isEmpty() && !factsOf(status->identity.platform).listsWorkloads) {
+            // In text, the first sentence says this.
+            if (session.arguments().json() && !silence.isEmpty()
+                && !factsOf(status->identity.platform).listsWorkloads) {
                 printError(silence);
             }
             session.whenReady<Inventory>(
                 platform::askOffered<platform::Workloads>(
                     cluster.platform(), [](platform::Workloads& of) { return of.inventory({}); }),
-                [&session](const Inventory& inventory) { sayInventory(session, inventory); });
+                [&session, status](const Inventory& inventory) {
+                    sayInventory(session, inventory, *status->snapshot);
+                });
         });
 }
 

@@ -219,6 +219,42 @@ Change installActivations(const product::ActivationChoice& choice, const Cluster
     return change;
 }
 
+Change replaceActivations(const product::ActivationChoice& choice,
+                          const std::vector<NodeProducts>& nodes, const ClusterStatus& status,
+                          const QString& keepIn)
+{
+    const auto isSuperseded = [&choice](const Activation& old) {
+        return std::ranges::any_of(choice.files, [&old](const product::JudgedActivation& judged) {
+            return !judged.goesTo.empty() && judged.file->what.product == old.product
+                   && old.version < judged.file->what.version;
+        });
+    };
+    Change change = installActivations(choice, status);
+    change.risks.clear(); // They ask for the removal that follows here.
+    QStringList removed;
+    for (const NodeProducts& node : nodes) {
+        for (const Activation& old : node.activations) {
+            if (!isSuperseded(old)) {
+                continue;
+            }
+            ChangeStep step = removeStep(node, old.file, keepIn);
+            step.leaving.reset(); // The newer file is installed by then.
+            step.remedy = Text::tr("The new files are installed. Use \"Remove obsolete files\" on "
+                                   "the Products tab");
+            change.steps.push_back(std::move(step));
+            removed.append(old.label());
+        }
+    }
+    removed.removeDuplicates();
+    if (!removed.isEmpty()) {
+        change.consequence =
+            Text::sentences({Text::tr("Once every node has the new version, Quorate removes %1")
+                                 .arg(Text::list(removed)),
+                             copyNote(keepIn), change.consequence});
+    }
+    return change;
+}
+
 Change removeActivations(const std::vector<NodeProducts>& nodes, const QStringList& files,
                          const QString& keepIn)
 {

@@ -13,6 +13,10 @@ namespace quorate::service {
 /// Sends the chosen files to the nodes that lack them, node by node.
 [[nodiscard]] Change installActivations(const product::ActivationChoice& choice,
                                         const ClusterStatus& status);
+/// The same, and then removes the files that the new ones supersede, as `removeActivations` does.
+[[nodiscard]] Change replaceActivations(const product::ActivationChoice& choice,
+                                        const std::vector<product::NodeProducts>& nodes,
+                                        const ClusterStatus& status, const QString& keepIn);
 /// Removes the files from the nodes. Each is first saved in `keepIn`, so it can be reinstalled.
 [[nodiscard]] Change removeActivations(const std::vector<product::NodeProducts>& nodes,
                                        const QStringList& files, const QString& keepIn);

@@ -75,6 +75,18 @@ TEST_F(CtlProduct, ANewVersionGoesToAllNodesAndTheObsoleteOneGoesAway)
     EXPECT_EQ(run("product parity").exitCode, 0);
 }
 
+TEST_F(CtlProduct, AnInstallationCanRemoveWhatItSupersedes)
+{
+    const QString old = text("activation.host_access_for_the_cloud-14.1.0.jaw");
+    const Said added = run("product add --remove-obsolete --yes",
+                           {activation("host_access_for_the_cloud", "14.2.0")});
+    EXPECT_EQ(added.exitCode, 0) << added.output.toStdString();
+    EXPECT_FALSE(filesOf(3).contains(old));
+    EXPECT_TRUE(QFile::exists(ctl.home() + text("/activations/") + old));
+    EXPECT_EQ(run("product list").last().value(u"sentence").toString(),
+              text("3 products are the same on every node."));
+}
+
 TEST_F(CtlProduct, WhatOneNodeLacksIsCopiedFromAnother)
 {
     const QString file = test::text("activation.automated_signon_for_mainframe-14.1.0.jaw");
@@ -162,6 +174,8 @@ TEST_F(CtlProduct, APropertyHoldsForAllNodesAndIsReadAfterTheRedeploy)
         return run("service list").output.contains("use the old properties");
     };
     EXPECT_TRUE(outdated());
+    EXPECT_EQ(run("service list").last().value(u"sentence").toString(),
+              text("session-server uses its old properties until it is redeployed."));
     EXPECT_EQ(run("service redeploy", {test::text("session-server"), test::text("--yes")})
                   .last()
                   .value(test::text("steps"))

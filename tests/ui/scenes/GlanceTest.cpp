@@ -90,5 +90,10 @@ INSTANTIATE_TEST_SUITE_P(Connecting, DialogGlance,
 INSTANTIATE_TEST_SUITE_P(Metering, Glance,
                          testing::Values("metering", "metering-over", "metering-gap"));
 
+INSTANTIATE_TEST_SUITE_P(Products, Glance,
+                         testing::Values("products", "products-redeploy", "products-alike",
+                                         "products-licences", "products-guided", "replication",
+                                         "kube-services"));
+
 } // namespace
 } // namespace quorate::scenes

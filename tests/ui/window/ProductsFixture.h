@@ -4,6 +4,7 @@
 #include "tests/ui/window/WindowFixture.h"
 #include "tests/unit/product/ProductSamples.h"
 #include "ui/common/table/TableView.h"
+#include "ui/common/widget/HeadlineBar.h"
 
 #include <QTabBar>
 
@@ -21,10 +22,11 @@ protected:
                 product::node("n", isLast ? onNode3 : QList<const char*>{"host 14.1.0"})
                     .activations;
         }
-        showPage("Products");
-        ASSERT_TRUE(test::waitUntil([&] { return rows() == 2; }));
+        platform.nextInventory = Inventory{.workloads = {runningService("web")}};
+        window->showPane(test::text("productsPane"));
+        ASSERT_TRUE(test::waitUntil([&] { return rows() == 1; }));
     }
-    void showPage(const char* title, const char* pane = "productsPane")
+    void showPage(const char* title, const char* pane)
     {
         window->showPane(test::text(pane));
         auto* tabs = find<Pane>(pane)->findChild<QTabBar*>();
@@ -33,6 +35,21 @@ protected:
                 tabs->setCurrentIndex(index);
             }
         }
+    }
+    static Workload runningService(const char* name)
+    {
+        return {.kind = test::text("service"),
+                .name = test::text(name),
+                .wanted = 3,
+                .ready = 3,
+                .updated = 3,
+                .nodes = {test::text("node-1"), test::text("node-2"), test::text("node-3")}};
+    }
+    QString headline() { return find<HeadlineBar>("productsHeadline")->text(); }
+    /// Whether the page has a button or an item under More with this name.
+    bool offers(const char* name)
+    {
+        return find<Pane>("productsPane")->findChild<QObject*>(test::text(name)) != nullptr;
     }
     int rows() { return find<TableView>("productTable")->proxy()->rowCount(); }
     void readAgain()

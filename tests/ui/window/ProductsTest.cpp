@@ -4,12 +4,15 @@
 #include "tests/ui/window/ProductsFixture.h"
 
 #include "core/service/change/ServiceChanges.h"
+#include "tests/fixtures/StoppedEtcd.h"
+#include "tests/fixtures/UnpatchedEtcd.h"
 #include "tests/support/TempDir.h"
 #include "tests/unit/product/ProductSamples.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
-#include "ui/products/ActivationsPage.h"
+#include "ui/products/ActivationTable.h"
+#include "ui/products/ProductsPane.h"
 #include "ui/products/PropertyDialog.h"
 #include "ui/products/WebServerDialog.h"
 #include "ui/shell/Links.h"
@@ -45,6 +48,9 @@ TEST_F(ProductsWindow, TheNodeThatIsNotLikeTheOthersIsMendedAfterAYes)
     openProducts({"host 14.0.0"});
     const QModelIndex first = find<TableView>("productTable")->proxy()->index(0, 0);
     EXPECT_EQ(first.data().toString(), test::text("host")) << "differences first";
+    EXPECT_EQ(headline(), test::text("host has an older version on node-3."));
+    EXPECT_EQ(find<QWidget>("mendButton")->property("kind"), test::text("primary"));
+    EXPECT_EQ(find<QLabel>("itemTitle")->text(), test::text("host"));
     dialogs.confirmAnswers = {true};
     ASSERT_TRUE(press("mendButton"));
     ASSERT_EQ(clusters->at(0).changes.size(), 1U);
@@ -55,7 +61,6 @@ TEST_F(ProductsWindow, TheNodeThatIsNotLikeTheOthersIsMendedAfterAYes)
 TEST_F(ProductsWindow, TheOverviewLeadsToProductsThatDiffer)
 {
     openProducts({"host 14.0.0"});
-    showPage("Services");
     window->showPane(test::text("overviewPane"));
     readAgain();
     auto* list = find<AttentionList>("attentionList");
@@ -65,7 +70,7 @@ TEST_F(ProductsWindow, TheOverviewLeadsToProductsThatDiffer)
                == 1;
     }));
     Q_EMIT list->actionChosen(list->items().back().id);
-    EXPECT_TRUE(find<ActivationsPage>("activationsPage")->isVisible());
+    EXPECT_TRUE(find<Pane>("productsPane")->isVisible());
 }
 
 TEST_F(ProductsWindow, AFailureAfterTheFirstStepSaysThatThePropertiesWereSaved)
@@ -100,22 +105,21 @@ TEST_F(ProductsWindow, TheLastKnownProductsStayWhenNoNodeResponds)
     openProducts({"host 14.1.0"});
     auto& platform = clusters->at(0).offline();
     const auto known = platform.nodeActivations;
-    auto* notice = find<NoticeBar>("productsNotice");
     const auto says = [&](const char* start) {
         readAgain();
-        return test::waitUntil([&] { return notice->text().startsWith(test::text(start)); });
+        return test::waitUntil([&] { return headline().startsWith(test::text(start)); });
     };
     platform.silent = {known.rbegin()->first};
-    EXPECT_TRUE(says("The products on node-3 could not be read"));
+    EXPECT_TRUE(says("The products on node-3 are unknown"));
     for (const auto& [node, activations] : known) {
         platform.silent.push_back(node);
     }
-    EXPECT_TRUE(says("No node responded. These are the last known products."));
-    EXPECT_EQ(rows(), 2);
+    EXPECT_TRUE(says("Quorate cannot read the products."));
+    EXPECT_TRUE(headline().endsWith(test::text("The table shows what was known 11 s ago.")));
+    EXPECT_EQ(rows(), 1);
     EXPECT_FALSE(find<QAbstractButton>("installProductButton")->isEnabled());
     platform.silent.clear();
-    readAgain();
-    EXPECT_TRUE(test::waitUntil([&] { return notice->isHidden(); }));
+    EXPECT_TRUE(says("1 service runs on 3 nodes. 1 product is the same on every node."));
 }
 
 TEST_F(ProductsWindow, TheBackupsErrorGoesWhenTheNodesRespondAgain)
@@ -138,14 +142,14 @@ TEST_F(ProductsWindow, TheBackupsErrorGoesWhenTheNodesRespondAgain)
 TEST_F(ProductsWindow, NodesAreNotCalledOutOfSyncDuringAChange)
 {
     openProducts({"host 14.0.0"});
-    auto* sync = find<QAbstractButton>("mendButton");
-    ASSERT_TRUE(sync->isVisible());
+    ASSERT_TRUE(offers("mendButton"));
     Q_EMIT clusters->at(0).changeProgressed({.steps = 3});
     readAgain();
-    EXPECT_FALSE(sync->isVisible());
+    EXPECT_FALSE(offers("mendButton"));
+    EXPECT_EQ(headline(), test::text("A change is under way."));
     Q_EMIT clusters->at(0).changeProgressed({.steps = 3, .ended = true});
     readAgain();
-    EXPECT_TRUE(test::waitUntil([&] { return sync->isVisible(); }));
+    EXPECT_TRUE(test::waitUntil([&] { return offers("mendButton"); }));
 }
 
 TEST_F(ProductsWindow, FilesAreReadAndShownBeforeTheyAreSent)
@@ -156,7 +160,7 @@ TEST_F(ProductsWindow, FilesAreReadAndShownBeforeTheyAreSent)
         folder.write(product::fileName("host", "14.2.0"), product::fileText("host", "14.2.0")),
         folder.write(product::fileName("more", "1.0.0"), "{\"broken")};
     dialogs.confirmAnswers = {true};
-    find<ActivationsPage>("activationsPage")->install(paths);
+    window->findChild<ActivationTable*>()->install(paths);
     test::drainEvents();
     ASSERT_EQ(dialogs.confirmations.size(), 1U);
     const Confirmation& shown = dialogs.confirmations[0];
@@ -164,9 +168,12 @@ TEST_F(ProductsWindow, FilesAreReadAndShownBeforeTheyAreSent)
     EXPECT_EQ(shown.table.rows[0].join(u'|'),
               test::text("Host 14.2.0|Base product|2027-03-31|Will be installed on 3 nodes."));
     EXPECT_TRUE(shown.table.rows[1].last().contains(test::text("is damaged")));
-    EXPECT_EQ(shown.risks, QStringList{test::text(
-                               "Remove Host 14.1.0 afterwards, or users may be disconnected.")});
-    EXPECT_EQ(clusters->at(0).changes[0].steps.size(), 3U);
+    EXPECT_TRUE(shown.risks.isEmpty());
+    EXPECT_TRUE(shown.consequence.contains(test::text("Quorate removes host 14.1.0.")));
+    const auto& steps = clusters->at(0).changes[0].steps;
+    ASSERT_EQ(steps.size(), 6U);
+    EXPECT_TRUE(steps[2].title.english().startsWith(test::text("Install on node-3")));
+    EXPECT_EQ(steps[3].title, test::text("Remove activation.host-14.1.0.jaw from node-1"));
 }
 
 TEST_F(ProductsWindow, WhatSomebodyElseChangedIsSeenBeforeItIsOverwritten)
@@ -341,7 +348,7 @@ TEST_F(ProductsWindow, AValueIsCheckedWhileTypedAndASavedChangeOffersTheRedeploy
     table->item(0, 1)->setText(test::text("45"));
     test::drainEvents();
     dialogs.confirmAnswers = {true, true};
-    dialog.findChild<QAbstractButton*>(test::text("applyPropertiesButton"))->click();
+    dialog.findChild<QAction*>(test::text("saveOnlyAction"))->trigger();
     auto* pending = dialog.findChild<NoticeBar*>(test::text("redeployNotice"));
     ASSERT_TRUE(test::waitUntil(
         [&] { return pending->text().startsWith(test::text("Redeploy web to activate")); }));
@@ -353,6 +360,128 @@ TEST_F(ProductsWindow, AValueIsCheckedWhileTypedAndASavedChangeOffersTheRedeploy
     EXPECT_EQ(notice->text(), test::text("web was redeployed with the saved changes."));
     table->item(0, 1)->setText(test::text("60"));
     EXPECT_TRUE(test::waitUntil([&] { return notice->isHidden(); })) << "this edit is not saved";
+}
+
+TEST_F(ProductsWindow, AFlagIsACheckBoxAndOneButtonSavesAndRedeploys)
+{
+    open(fixtures::gatewayProd());
+    clusters->at(0).offline().sets = {{.id = test::text("properties"),
+                                       .properties = {{.key = test::text("compress"),
+                                                       .value = test::text("false"),
+                                                       .type = product::PropertyType::Boolean}}}};
+    PropertyDialog dialog(*context, clusters->at(0),
+                          {test::text("deployment"), {}, test::text("web")}, nullptr);
+    auto* table = dialog.findChild<QTableWidget*>(test::text("propertyTable"));
+    ASSERT_TRUE(test::waitUntil([&] { return table->rowCount() == 1; }));
+    table->setCurrentCell(0, 1);
+    QTest::keyClick(table, Qt::Key_Space);
+    test::drainEvents();
+    dialogs.confirmAnswers = {true};
+    dialog.findChild<QAbstractButton*>(test::text("applyPropertiesButton"))->click();
+    ASSERT_TRUE(test::waitUntil([&] { return clusters->at(0).changes.size() == 1; }));
+    EXPECT_EQ(dialogs.confirmations[0].action, test::text("Save and redeploy"));
+    EXPECT_EQ(dialogs.confirmations[0].table.rows.at(0).join(u' '),
+              test::text("compress \"false\" \"true\""));
+    EXPECT_TRUE(
+        clusters->at(0).changes[0].steps.back().title.english().startsWith(test::text("Redeploy")));
+}
+
+TEST_F(ProductsWindow, APracticeFileIsOfferedOnlyWhereItCanBeInstalled)
+{
+    openProducts({"host 14.1.0"});
+    clusters->at(0).practice.emplace().credentialsFile = test::text("/nowhere/credentials");
+    readAgain();
+    EXPECT_TRUE(offers("practiceActivationButton"));
+    auto status = *clusters->at(0).status();
+    status.identity.system = SystemKind::Cm;
+    clusters->at(0).setStatus(status);
+    EXPECT_FALSE(offers("practiceActivationButton"));
+}
+
+TEST_F(ProductsWindow, TheNodesAreComparedInFullUnderMore)
+{
+    openProducts({"host 14.0.0"});
+    ASSERT_TRUE(press("compareNodesButton"));
+    const Message& shown = dialogs.messages.at(0);
+    EXPECT_TRUE(shown.text.contains(test::text("node-3 has host 14.0.0 instead of 14.1.0")));
+    EXPECT_EQ(shown.table.rows.at(0).join(u'|'),
+              test::text("host|Base product|14.1.0|14.1.0|14.0.0"));
+    EXPECT_EQ(shown.table.rows.at(1).at(1), test::text("System"));
+}
+
+TEST_F(ProductsWindow, OneRowIsSelectedInAllTablesAndStaysTheUsersChoice)
+{
+    openProducts({"host 14.0.0"});
+    find<TableView>("workloadTable")->selectId(test::text("service /web"));
+    readAgain();
+    EXPECT_TRUE(find<TableView>("productTable")->selectedIds().isEmpty());
+    EXPECT_EQ(find<QLabel>("itemTitle")->text(), test::text("web"));
+}
+
+TEST_F(ProductsWindow, TheOverviewHasOneLineForAnObsoleteFileAndShowsAPendingRedeploy)
+{
+    auto status = fixtures::gatewayProd();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    for (NodeRecord& node : snapshot->nodes) {
+        node.last->self.conditions = {
+            {test::text("obsolete-activation"), Severity::Warning, test::text("a.jaw is old")}};
+    }
+    status.snapshot = snapshot;
+    open(status);
+    Workload web = runningService("web");
+    web.updated = 0;
+    web.progress = test::text("old properties");
+    clusters->at(0).offline().nextInventory = Inventory{.workloads = {web}};
+    readAgain();
+    QStringList links;
+    for (const AttentionItem& item : find<AttentionList>("attentionList")->items()) {
+        if (item.id == u"products" && !item.action.isEmpty()) {
+            links.append(item.text);
+        }
+    }
+    EXPECT_EQ(links.join(u'|'), test::text("node-1, node-2 and node-3: a.jaw is old|"
+                                           "web uses its old properties until it is redeployed"));
+    EXPECT_TRUE(find<QWidget>("meteringLink")->isHidden());
+}
+
+TEST_F(ProductsWindow, TheOverviewOfAClusterThatReportsUsageLinksToMetering)
+{
+    struct Unasked : platform::Metering {
+        Async<std::vector<platform::LiveSession>> sessionsNow(std::stop_token) override
+        {
+            return ready<std::vector<platform::LiveSession>>(fail(cancelledError()));
+        }
+        Async<std::vector<platform::PoolLevel>> poolsNow(std::stop_token) override
+        {
+            return ready<std::vector<platform::PoolLevel>>(fail(cancelledError()));
+        }
+        Async<platform::UsageNews> newsSince(QString, std::stop_token) override
+        {
+            return ready<platform::UsageNews>(fail(cancelledError()));
+        }
+    } usage;
+    openUnpainted(fixtures::gatewayProd());
+    clusters->at(0).offline().usage = &usage;
+    readAgain();
+    const auto* link = find<AttentionList>("meteringLink");
+    EXPECT_TRUE(link->isVisible());
+    EXPECT_EQ(link->items().at(0).id, test::text("metering"));
+    clusters->at(0).offline().usage = nullptr;
+}
+
+TEST_F(ProductsWindow, ASystemThatIsOnePlainServiceHasNoSuchTab)
+{
+    open(fixtures::runningEtcd());
+    auto& cluster = clusters->at(0);
+    fixtures::equipEtcd(cluster, upgrades, {});
+    EXPECT_FALSE(ProductsPane::hasPages(cluster));
+    auto status = *cluster.status();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    snapshot->nodes.front().last->self.services = {{.id = test::text("etcd")},
+                                                   {.id = test::text("proxy")}};
+    status.snapshot = snapshot;
+    cluster.setStatus(status);
+    EXPECT_TRUE(ProductsPane::hasPages(cluster));
 }
 
 } // namespace

@@ -2,13 +2,14 @@
 // The services pane: what runs there, events, redeploy behind its confirmation.
 #include "tests/ui/window/WindowFixture.h"
 
+#include "ui/cluster/OverviewFacts.h"
 #include "ui/common/table/TableView.h"
+#include "ui/common/widget/HeadlineBar.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/products/Outcome.h"
 #include "ui/products/PropertyDialog.h"
 
 #include <QAction>
-#include <QCheckBox>
 #include <QTabBar>
 #include <QTableWidget>
 
@@ -32,6 +33,17 @@ protected:
         table(name).selectId(QString::fromUtf8(id));
         return table(name).selectionAsText();
     }
+    QString headline() { return find<HeadlineBar>("productsHeadline")->text(); }
+    /// What was done from here is among the events of Overview.
+    QString ownEvents()
+    {
+        QStringList lines;
+        for (const EventItem& event :
+             eventsOf(log, {}, clusters->clusters().front(), clock.now())) {
+            lines.append(event.text);
+        }
+        return lines.join(u'|');
+    }
     /// Lets the next reading happen.
     void readAgain()
     {
@@ -43,24 +55,19 @@ protected:
 
 constexpr auto kWorker = "deployment shop/worker";
 
-TEST_F(Services, TheOtherPagesReturnAfterAVisitToAllClusters)
+TEST_F(Services, TheTablesReturnAfterAVisitToAllClusters)
 {
-    open(fixtures::gatewayProd());
-    platform().nodeActivations[NodeId{QStringLiteral("node-1")}] = {};
-    window->showPane(QStringLiteral("productsPane"));
-    auto* tabs = find<QTabBar>("productTabs");
-    tabs->setCurrentIndex(1);
-    test::drainEvents();
-    ASSERT_FALSE(tabs->tabRect(1).isEmpty());
+    openShop();
     window->showHome();
     test::drainEvents();
     window->showCluster(clusters->clusters().front());
     window->showPane(QStringLiteral("productsPane"));
-    test::drainEvents();
-    EXPECT_FALSE(tabs->tabRect(1).isEmpty());
+    EXPECT_TRUE(test::waitUntil([&] { return table("workloadTable").isVisible(); }));
+    EXPECT_FALSE(table("productTable").isVisible());
+    EXPECT_EQ(find<Pane>("productsPane")->findChild<QTabBar*>(), nullptr);
 }
 
-TEST_F(Services, NoDryRunIsOfferedDuringAChange)
+TEST_F(Services, NothingCanBeSavedDuringAChange)
 {
     open(fixtures::gatewayProd());
     platform().sets = {
@@ -68,20 +75,21 @@ TEST_F(Services, NoDryRunIsOfferedDuringAChange)
     PropertyDialog dialog(*context, clusters->at(0), {test::text("service"), {}, test::text("web")},
                           nullptr);
     auto* values = dialog.findChild<QTableWidget*>(test::text("propertyTable"));
-    const auto* dryRun = dialog.findChild<QAbstractButton*>(test::text("tryPropertiesButton"));
+    const auto* save = dialog.findChild<QAbstractButton*>(test::text("applyPropertiesButton"));
     ASSERT_TRUE(test::waitUntil([&] { return values->rowCount() == 1; }));
     values->item(0, 1)->setText(test::text("45"));
-    ASSERT_TRUE(test::waitUntil([&] { return dryRun->isEnabled(); }));
+    ASSERT_TRUE(test::waitUntil([&] { return save->isEnabled(); }));
     Q_EMIT clusters->at(0).changeProgressed({.steps = 3});
-    EXPECT_FALSE(dryRun->isEnabled());
+    EXPECT_FALSE(save->isEnabled());
     Q_EMIT clusters->at(0).changeProgressed({.steps = 3, .ended = true});
-    EXPECT_TRUE(dryRun->isEnabled());
+    EXPECT_TRUE(save->isEnabled());
 }
 
 TEST_F(Services, WorkloadsShowReadyRestartsNodesAndImage)
 {
     openShop();
-    const QString text = line("workloadTable", kWorker);
+    QString text = line("workloadTable", kWorker);
+    text += valuesOf("itemFacts");
     for (const char* part : {"worker", "shop", "deployment", "2 of 3", "14", "cp-1, cp-2, cp-3",
                              "registry.example.com/worker:2.4.1"}) {
         EXPECT_TRUE(text.contains(QString::fromLatin1(part)))
@@ -93,42 +101,72 @@ TEST_F(Services, WorkloadsShowReadyRestartsNodesAndImage)
 TEST_F(Services, AnAppliancesServicesAreCalledSo)
 {
     const auto titles = [this] {
-        QStringList all{table("workloadTable").accessibleName()};
-        const auto& model = *table("workloadTable").model();
-        for (int column = 0; column < model.columnCount(); ++column) {
-            all.append(model.headerData(column, Qt::Horizontal).toString());
+        test::drainEvents();
+        const TableView& view = table("workloadTable");
+        QStringList all{view.accessibleName()};
+        for (int column = 0; column < view.model()->columnCount(); ++column) {
+            if (!view.isColumnHidden(column)) {
+                all.append(view.model()->headerData(column, Qt::Horizontal).toString());
+            }
         }
         return all.join(QLatin1Char(' '));
     };
+    const auto shows = [&](const char* start) {
+        return test::waitUntil([&] { return titles().startsWith(test::text(start)); });
+    };
     openUnpainted(fixtures::gatewayProd(), {fixtures::shopKube()});
+    platform().nextInventory = Inventory{
+        .workloads = {{.kind = u"service"_qs, .name = u"web"_qs, .images = {u"14.1.0"_qs}}}};
+    clusters->at(1).offline().nextInventory = fixtures::shopInventory();
     window->showPane(QStringLiteral("productsPane"));
-    EXPECT_EQ(titles(),
-              QStringLiteral(
-                  "Services Name Running Restarts (current nodes) Latest start Nodes Version"));
+    EXPECT_TRUE(shows("Services Service Running Version")) << titles().toStdString();
     window->showCluster(clusters->clusters()[1]);
-    EXPECT_TRUE(titles().startsWith(QStringLiteral("Workloads Name Namespace")))
-        << titles().toStdString();
+    EXPECT_TRUE(shows("Workloads Workload Namespace")) << titles().toStdString();
     window->showCluster(clusters->clusters()[0]);
-    EXPECT_TRUE(titles().startsWith(QStringLiteral("Services"))) << titles().toStdString();
+    EXPECT_TRUE(shows("Services Service Running Version")) << titles().toStdString();
 }
 
-TEST_F(Services, EventsFilterByTextAndByWarning)
+TEST_F(Services, TheWorstWorkloadIsSelectedWithItsOwnEvents)
 {
     openShop();
-    EXPECT_EQ(rows("eventTable"), 3);
-    find<QCheckBox>("warningsOnlyCheck")->setChecked(true);
-    EXPECT_EQ(rows("eventTable"), 2);
-    auto* pane = find<QWidget>("servicesPage");
-    pane->findChild<QLineEdit*>(QStringLiteral("filterField"))->setText(QStringLiteral("search"));
-    EXPECT_EQ(rows("eventTable"), 1);
-    EXPECT_EQ(rows("workloadTable"), 1);
+    EXPECT_EQ(headline(), u"shop/search is not running. shop/worker runs only 2 of 3 instances.");
+    EXPECT_TRUE(valuesOf("itemEventsList").contains(u"Insufficient memory"));
+    EXPECT_FALSE(valuesOf("itemEventsList").contains(u"BackOff"));
+    table("workloadTable").selectId(QString::fromLatin1(kWorker));
+    EXPECT_EQ(find<QAbstractButton>("itemEvents")->text(), u"Events · 1 warning");
+    EXPECT_EQ(find<KeyValueList>("itemEventsList")->items().size(), 2U);
+    ASSERT_TRUE(press("allEventsButton"));
+    EXPECT_EQ(dialogs.messages.at(0).table.rows.size(), 3U);
+}
+
+TEST_F(Services, TheFilterAppearsWhenItIsAskedFor)
+{
+    openShop();
+    auto* pane = find<Pane>("productsPane");
+    auto* field = pane->findChild<QLineEdit*>(QStringLiteral("filterField"));
+    EXPECT_FALSE(field->isVisible());
+    pane->focusFilter();
+    EXPECT_TRUE(field->isVisible());
+    field->setText(QStringLiteral("node-agent"));
+    ASSERT_TRUE(test::waitUntil([&] { return rows("workloadTable") == 1; }));
+    EXPECT_EQ(find<QLabel>("itemTitle")->text(), u"node-agent");
+}
+
+TEST_F(Services, TheDetailsListThePropertiesButNoSecret)
+{
+    openShop();
+    platform().sets = {
+        {.properties = {{.key = u"db.password"_qs, .value = u"hunter2"_qs},
+                        {.key = u"limit"_qs, .value = u"45"_qs, .usual = u"30"_qs}}}};
+    readAgain();
+    ASSERT_TRUE(test::waitUntil([&] { return valuesOf("itemPropertiesList") == u"45\n(hidden)"; }));
+    EXPECT_EQ(find<QAbstractButton>("itemProperties")->text(),
+              u"Properties · 1 differs from the default");
 }
 
 TEST_F(Services, RedeployShowsTheSentenceAndIsSentOnlyAfterAYes)
 {
     openShop();
-    auto* button = find<QAbstractButton>("redeployButton");
-    EXPECT_FALSE(button->isEnabled()) << "nothing is chosen";
     table("workloadTable").selectId(QString::fromLatin1(kWorker));
     dialogs.confirmAnswers = {false, true};
     ASSERT_TRUE(press("redeployButton"));
@@ -143,7 +181,7 @@ TEST_F(Services, RedeployShowsTheSentenceAndIsSentOnlyAfterAYes)
     EXPECT_EQ(clusters->at(0).changes[0].steps[0].title,
               QStringLiteral("Redeploy deployment shop/worker"));
     ASSERT_TRUE(test::waitUntil([&] {
-        return find<NoticeBar>("servicesNotice")->text().endsWith(QStringLiteral("done"));
+        return find<NoticeBar>("productsNotice")->text().endsWith(QStringLiteral("done"));
     }));
 }
 
@@ -151,26 +189,26 @@ TEST_F(Services, RedeployIsDisabledWhereItIsForbiddenAndWhileReadOnly)
 {
     openShop(true);
     table("workloadTable").selectId(QString::fromLatin1(kWorker));
-    auto* button = find<QAbstractButton>("redeployButton");
-    EXPECT_FALSE(button->isEnabled());
-    EXPECT_TRUE(button->toolTip().contains(QStringLiteral("read-only")));
+    const auto button = [this] { return find<QAbstractButton>("redeployButton"); };
+    EXPECT_FALSE(button()->isEnabled());
+    EXPECT_TRUE(button()->toolTip().contains(QStringLiteral("read-only")));
     auto status = *clusters->at(0).status();
     status.readOnly = false;
     platform().able.forbidden[QStringLiteral("redeploy")] =
         QStringLiteral("The cluster's rules forbid it: patch apps");
     clusters->at(0).setStatus(status);
-    EXPECT_FALSE(button->isEnabled());
-    EXPECT_TRUE(button->toolTip().contains(QStringLiteral("rules forbid it")));
+    EXPECT_FALSE(button()->isEnabled());
+    EXPECT_TRUE(button()->toolTip().contains(QStringLiteral("rules forbid it")));
     platform().able = fixtures::kubeCapabilities();
     platform().able.leaseNamespace = QStringLiteral("ops");
     platform().able.forbidden[QStringLiteral("lease")] =
         QStringLiteral("this user may not create leases");
     clusters->at(0).setStatus(status);
-    EXPECT_FALSE(button->isEnabled());
-    EXPECT_TRUE(button->toolTip().contains(QStringLiteral("namespace \"ops\"")));
+    EXPECT_FALSE(button()->isEnabled());
+    EXPECT_TRUE(button()->toolTip().contains(QStringLiteral("namespace \"ops\"")));
     platform().able = fixtures::kubeCapabilities();
     clusters->at(0).setStatus(status);
-    EXPECT_TRUE(button->isEnabled()) << button->toolTip().toStdString();
+    EXPECT_TRUE(button()->isEnabled()) << button()->toolTip().toStdString();
 }
 
 TEST_F(Services, WhatCannotBeReadAnyMoreKeepsItsRowsAndSaysWhy)
@@ -181,19 +219,17 @@ TEST_F(Services, WhatCannotBeReadAnyMoreKeepsItsRowsAndSaysWhy)
                                     QStringLiteral("This user may not list deployments"));
     readAgain();
     EXPECT_EQ(rows("workloadTable"), 5);
-    constexpr int kReadyColumn = 3;
+    constexpr int kReadyColumn = 2;
     for (int row = 0; row < rows("workloadTable"); ++row) {
         EXPECT_EQ(table("workloadTable").proxy()->index(row, kReadyColumn).data(ToneRole),
-                  int(Tone::Muted));
+                  int(Tone::Unknown));
     }
-    EXPECT_TRUE(find<NoticeBar>("servicesNotice")
-                    ->text()
-                    .contains(QStringLiteral("may not list deployments")));
+    EXPECT_TRUE(headline().startsWith(
+        u"Quorate cannot read the services. This user may not list deployments."));
     EXPECT_FALSE(find<QAbstractButton>("redeployButton")->isEnabled());
     clock.advance(Seconds(60));
     clusters->at(0).setStatus(*clusters->at(0).status());
-    EXPECT_TRUE(find<QLabel>("inventoryAge")->text().startsWith(QStringLiteral("as of")))
-        << find<QLabel>("inventoryAge")->text().toStdString();
+    EXPECT_TRUE(headline().contains(u"what was known 71 s ago")) << headline().toStdString();
 }
 
 TEST_F(Services, WhatWasDoneFromHereStandsAmongTheEvents)
@@ -204,9 +240,7 @@ TEST_F(Services, WhatWasDoneFromHereStandsAmongTheEvents)
             .at = clock.now(),
             .cluster = clusters->clusters().front(),
             .text = QStringLiteral("Drained cp-2")}};
-    readAgain();
-    ASSERT_TRUE(test::waitUntil([&] { return rows("eventTable") == 4; }));
-    EXPECT_TRUE(table("eventTable").selectionAsText().contains(QStringLiteral("Drained cp-2")));
+    EXPECT_EQ(ownEvents(), u"Drained cp-2");
 }
 
 TEST_F(Services, AFinishedStepIsListedOnceAmongTheEvents)
@@ -216,9 +250,7 @@ TEST_F(Services, AFinishedStepIsListedOnceAmongTheEvents)
     log = {{.sequence = 3, .at = clock.now(), .cluster = id, .text = QStringLiteral("Two: sent")},
            {.sequence = 2, .at = clock.now(), .cluster = id, .text = QStringLiteral("One: done")},
            {.sequence = 1, .at = clock.now(), .cluster = id, .text = QStringLiteral("One: sent")}};
-    readAgain();
-    ASSERT_TRUE(test::waitUntil([&] { return rows("eventTable") == 5; }));
-    EXPECT_FALSE(table("eventTable").selectionAsText().contains(QStringLiteral("One: sent")));
+    EXPECT_EQ(ownEvents(), u"Two: sent|One: done");
 }
 
 TEST_F(Services, APendingRedeployAndAStoppedServiceAreSaidInWords)
@@ -239,11 +271,9 @@ TEST_F(Services, APendingRedeployAndAStoppedServiceAreSaidInWords)
         line("workloadTable", "service /web").contains(QStringLiteral("3 of 3, redeploy needed")));
 }
 
-TEST_F(Services, APendingRedeployReplacesAnEarlierResultAndOffersTheRedeploy)
+TEST_F(Services, APendingRedeployIsTheHeadlineAndItsButton)
 {
     openShop();
-    auto* notice = find<NoticeBar>("servicesNotice");
-    notice->setNotice(Glyph::Check, Tone::Ok, QStringLiteral("Redeploy web: done"));
     Workload web{.kind = QStringLiteral("service"),
                  .name = QStringLiteral("web"),
                  .wanted = 3,
@@ -251,18 +281,18 @@ TEST_F(Services, APendingRedeployReplacesAnEarlierResultAndOffersTheRedeploy)
                  .progress = QStringLiteral("old properties")};
     platform().nextInventory = Inventory{.workloads = {web}};
     readAgain();
-    ASSERT_TRUE(
-        test::waitUntil([&] { return notice->text() == QStringLiteral("web: old properties."); }));
+    ASSERT_TRUE(test::waitUntil(
+        [&] { return headline() == u"web uses its old properties until it is redeployed."; }));
     dialogs.confirmAnswers = {false};
-    notice->findChild<QAbstractButton*>()->click();
+    ASSERT_TRUE(press("pendingRedeployButton"));
     EXPECT_EQ(dialogs.confirmations.at(0).title, QStringLiteral("Redeploy web"));
     web.progress = {};
     platform().nextInventory = Inventory{.workloads = {web}};
     readAgain();
-    EXPECT_TRUE(test::waitUntil([&] { return notice->isHidden(); }));
+    EXPECT_TRUE(test::waitUntil([&] { return headline().startsWith(u"1 workload runs"); }));
 }
 
-TEST_F(Services, APendingRedeployStaysInTheNoticeWhileANodeIsDown)
+TEST_F(Services, APendingRedeployStaysInTheHeadlineWhileANodeIsDown)
 {
     open(fixtures::gatewayProd());
     auto status = *clusters->at(0).status();
@@ -278,7 +308,8 @@ TEST_F(Services, APendingRedeployStaysInTheNoticeWhileANodeIsDown)
                                  .progress = QStringLiteral("old properties")}}};
     window->showPane(QStringLiteral("productsPane"));
     ASSERT_TRUE(test::waitUntil([&] { return rows("workloadTable") == 1; }));
-    EXPECT_EQ(find<NoticeBar>("servicesNotice")->text(), QStringLiteral("web: old properties."));
+    EXPECT_EQ(headline(), u"web uses its old properties until it is redeployed. "
+                          "No response from node-3, so this list is incomplete.");
 }
 
 TEST_F(Services, ANodeThatDidNotRespondIsNamedInTheRow)
@@ -297,7 +328,7 @@ TEST_F(Services, ANodeThatDidNotRespondIsNamedInTheRow)
                     .contains(QStringLiteral("2 of 3 · No response from node-2")));
 }
 
-TEST_F(Services, TheOutcomeOfAnActionComesBeforeItsMessage)
+TEST_F(Services, TheOutcomeOfAnActionIsAmongTheEvents)
 {
     openShop();
     const ClusterId id = clusters->clusters().front();
@@ -306,11 +337,7 @@ TEST_F(Services, TheOutcomeOfAnActionComesBeforeItsMessage)
             .cluster = id,
             .text = QStringLiteral("Two: failed: no")},
            {.sequence = 1, .at = clock.now(), .cluster = id, .text = QStringLiteral("One: done")}};
-    readAgain();
-    ASSERT_TRUE(test::waitUntil([&] { return rows("eventTable") == 5; }));
-    EXPECT_TRUE(table("eventTable").selectionAsText().contains(QStringLiteral("Action completed")));
-    find<QCheckBox>("warningsOnlyCheck")->setChecked(true);
-    EXPECT_TRUE(table("eventTable").selectionAsText().contains(QStringLiteral("Action failed")));
+    EXPECT_EQ(ownEvents(), u"Two: failed: no|One: done");
 }
 TEST_F(Services, ALongDescriptionOfAPropertyWraps)
 {
@@ -328,7 +355,7 @@ TEST_F(Services, ALongDescriptionOfAPropertyWraps)
 TEST_F(Services, AnOutcomeIsClearedWhenTheNextChangeStarts)
 {
     openShop();
-    auto& notice = *find<NoticeBar>("servicesNotice");
+    auto& notice = *find<NoticeBar>("productsNotice");
     showOutcome(notice, test::text("Redeploy"), fail(ErrorKind::Precondition, {}, {}));
     EXPECT_EQ(notice.text(), test::text("Redeploy: refused, no changes were made"));
     Q_EMIT clusters->at(0).changeProgressed({.steps = 1, .ended = true});
@@ -357,8 +384,8 @@ TEST_F(Services, WithoutAnyResponseTheServicesAreCalledLastKnown)
     status.snapshot = snapshot;
     clusters->at(0).setStatus(status);
     readAgain();
-    EXPECT_EQ(find<NoticeBar>("servicesNotice")->text(),
-              test::text("No node responded. These are the last known services."));
+    EXPECT_EQ(headline(), u"Quorate cannot read the services. No node responded. "
+                          "The table shows what was known 11 s ago.");
 }
 
 } // namespace

@@ -96,7 +96,8 @@ TEST_F(Judging, ANewerOneGoesToAllAndSaysWhatBecomesObsolete)
     const auto choice = judge({text("host 14.2.0")});
     EXPECT_EQ(choice.refusal, QString());
     EXPECT_EQ(choice.files[0].goesTo.size(), 3U);
-    EXPECT_TRUE(choice.files[0].text.english().contains(text("Remove 14.1.0 afterwards")));
+    EXPECT_TRUE(
+        choice.files[0].text.english().contains(text("14.1.0, which may disconnect users")));
 }
 
 TEST_F(Judging, OnlyNodesThatLackItGetIt)

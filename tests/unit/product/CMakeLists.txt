@@ -4,5 +4,6 @@ quorate_test(NAME product_unit IN foundation_tests LABEL unit
     ActivationTest.cpp
     ParityTest.cpp
     PropertiesTest.cpp
+    SummaryTest.cpp
     VersionOffersTest.cpp
   LINKS quorate::product)
