@@ -3,10 +3,8 @@
 
 #include "core/domain/Figures.h"
 #include "core/domain/PlatformFacts.h"
-#include "core/platform/feature/Licences.h"
 #include "core/platform/feature/Metering.h"
 #include "core/platform/feature/Products.h"
-#include "core/platform/feature/Workloads.h"
 #include "core/product/RunningServices.h"
 #include "core/service/alert/ActivityFeed.h"
 #include "core/service/alert/UpdateWatch.h"
@@ -35,12 +33,6 @@ constexpr int kTableRowsShown = 7; ///< the largest supported number of voters
 /// Reading licences runs a command on every host, and they rarely change.
 constexpr Millis kLicencesEvery = std::chrono::minutes(15);
 
-Async<product::LicenceList> askLicences(service::ClusterService& cluster)
-{
-    return platform::askOffered<platform::Licences>(
-        cluster.platform(), [](platform::Licences& of) { return of.licences(); });
-}
-
 void addDifferences(std::vector<AttentionItem>& items, const product::Parity& parity)
 {
     const auto add = [&](product::Mend::Kind kind, const QString& text) {
@@ -51,12 +43,6 @@ void addDifferences(std::vector<AttentionItem>& items, const product::Parity& pa
     };
     add(product::Mend::Kind::Copy, OverviewPane::tr("The nodes have different products"));
     add(product::Mend::Kind::Trust, OverviewPane::tr("The nodes trust different certificates"));
-}
-
-Async<Inventory> askInventory(service::ClusterService& cluster)
-{
-    return platform::askOffered<platform::Workloads>(
-        cluster.platform(), [](platform::Workloads& of) { return of.inventory({}); });
 }
 
 void addPendingRedeploys(std::vector<AttentionItem>& items, const product::Summary& services)
@@ -99,19 +85,9 @@ OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidg
     , m_context(context)
     , m_actions(actions)
     , m_licences(
-          *this, context.clock, askLicences,
-          [this] {
-              if (m_licences.value()) {
-                  refresh();
-              }
-          },
-          kLicencesEvery)
-    , m_services(*this, context.clock, askInventory, [this] { refresh(); })
-    , m_products(*this, context.clock, service::lookAtProducts, [this] {
-        if (m_products.value()) {
-            refresh();
-        }
-    })
+          *this, context.clock, service::lookAtLicences, [this] { refresh(); }, kLicencesEvery)
+    , m_services(*this, context.clock, service::lookAtServices, [this] { refresh(); })
+    , m_products(*this, context.clock, service::lookAtProducts, [this] { refresh(); })
 {
     auto* column = new QVBoxLayout(this);
     const int gap = context.theme.px(12);

@@ -90,6 +90,7 @@ void ActivationTable::showProducts()
     m_matrix = product::productMatrix(*snapshot, nodes, now);
     m_parity = product::parityOf(*snapshot, nodes);
     std::vector<ItemRow> rows;
+    rows.reserve(m_products.size());
     for (const product::InstalledProduct& each : m_products) {
         rows.push_back({each.row.id, {{each.row.title}, {each.row.kind}, each.version, each.term}});
     }

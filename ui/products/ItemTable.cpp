@@ -74,10 +74,6 @@ void ItemTable::setCluster(service::ClusterService* cluster)
     hide();
 }
 
-void ItemTable::keepUp() { m_keepUp(); }
-
-void ItemTable::askSoon() { m_askSoon(); }
-
 BarActions ItemTable::pageActions(const product::Finding&) { return {}; }
 
 void ItemTable::setItems(std::vector<ItemRow> rows, product::Summary summary)

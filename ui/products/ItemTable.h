@@ -26,8 +26,8 @@ class ItemTable : public QWidget {
 
 public:
     void setCluster(service::ClusterService* cluster);
-    void keepUp();  ///< reads the items if that is due
-    void askSoon(); ///< makes it due
+    void keepUp() { m_keepUp(); }   ///< reads the items if that is due
+    void askSoon() { m_askSoon(); } ///< makes it due
     [[nodiscard]] product::Summary summary() const;
     [[nodiscard]] TableView& view() const { return *m_view; }
     [[nodiscard]] int rowCount() const { return m_model->rowCount(); }

@@ -2,16 +2,11 @@
 #include "ui/products/LicenceTable.h"
 
 #include "core/platform/feature/Licences.h"
+#include "core/service/change/ProductChanges.h"
 #include "ui/common/Format.h"
 
 namespace quorate::ui {
 namespace {
-
-Async<product::LicenceList> readLicences(service::ClusterService& cluster)
-{
-    return platform::askOffered<platform::Licences>(
-        cluster.platform(), [](platform::Licences& of) { return of.licences(); });
-}
 
 QString licenceCount(const product::Licence& licence)
 {
@@ -22,7 +17,7 @@ QString licenceCount(const product::Licence& licence)
 
 LicenceTable::LicenceTable(const UiContext& context, QWidget* page)
     : ItemTable(context, Text::tr("the licences"), page)
-    , m_licences(*page, context.clock, readLicences, [this] { showLicences(); })
+    , m_licences(*page, context.clock, service::lookAtLicences, [this] { showLicences(); })
 {
     follow(m_licences);
     makeView("licenceTable", tr("Licences"),
@@ -43,6 +38,7 @@ void LicenceTable::showLicences()
     const TimePoint now = context().clock.now();
     const product::LicenceList list = m_licences.value().value_or(product::LicenceList{});
     std::vector<ItemRow> rows;
+    rows.reserve(list.licences.size());
     for (const product::Licence& licence : list.licences) {
         const product::LicenceState state = product::stateOf(licence, now);
         rows.push_back({product::licenceItem(rows.size()),

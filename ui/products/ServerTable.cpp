@@ -70,6 +70,7 @@ void ServerTable::showServers()
 {
     const States servers = m_states.value().value_or(States{});
     std::vector<ItemRow> rows;
+    rows.reserve(servers.size());
     for (const product::ReplicationState& server : servers) {
         rows.push_back(
             {server.node.value, {{server.name}, serverRole(server), serverTests(server)}});

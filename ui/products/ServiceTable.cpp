@@ -6,6 +6,7 @@
 #include "core/platform/feature/Properties.h"
 #include "core/platform/feature/Workloads.h"
 #include "core/product/RunningServices.h"
+#include "core/service/change/ProductChanges.h"
 #include "core/service/change/ServiceChanges.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
@@ -28,12 +29,6 @@ constexpr qsizetype kValueShownMax = 80;  ///< characters; a ConfigMap may hold 
 constexpr std::size_t kAllEventsMax = 200;
 /// Reading properties may run a command on a host, and they rarely change.
 constexpr Millis kPropertiesEvery = std::chrono::minutes(1);
-
-Async<Inventory> readInventory(service::ClusterService& cluster)
-{
-    return platform::askOffered<platform::Workloads>(
-        cluster.platform(), [](platform::Workloads& of) { return of.inventory({}); });
-}
 
 product::ServiceId serviceIdOf(const Workload& workload)
 {
@@ -65,7 +60,7 @@ QString eventText(const ClusterEvent& event)
 
 ServiceTable::ServiceTable(const UiContext& context, QWidget* page)
     : ItemTable(context, Text::tr("the services"), page)
-    , m_inventory(*page, context.clock, readInventory, [this] { showServices(); })
+    , m_inventory(*page, context.clock, service::lookAtServices, [this] { showServices(); })
     , m_sets(
           *page, context.clock,
           [this](service::ClusterService& cluster) {

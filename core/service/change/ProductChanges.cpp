@@ -2,7 +2,9 @@
 #include "core/service/change/ProductChanges.h"
 
 #include "core/base/PlainFile.h"
+#include "core/platform/feature/Licences.h"
 #include "core/platform/feature/Products.h"
+#include "core/platform/feature/Workloads.h"
 #include "core/service/change/ActWords.h"
 #include "core/service/change/ChangeErrors.h"
 
@@ -188,6 +190,18 @@ Async<std::vector<NodeProducts>> lookAtProducts(ClusterService& cluster)
             out.resolve(std::move(known));
         });
     return out.future();
+}
+
+Async<Inventory> lookAtServices(ClusterService& cluster)
+{
+    return platform::askOffered<platform::Workloads>(
+        cluster.platform(), [](platform::Workloads& of) { return of.inventory({}); });
+}
+
+Async<product::LicenceList> lookAtLicences(ClusterService& cluster)
+{
+    return platform::askOffered<platform::Licences>(
+        cluster.platform(), [](platform::Licences& of) { return of.licences(); });
 }
 
 Change installActivations(const product::ActivationChoice& choice, const ClusterStatus& status)

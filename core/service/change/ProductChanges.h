@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/product/Licence.h"
 #include "core/product/Parity.h"
 #include "core/service/cluster/ClusterService.h"
 
@@ -9,6 +10,8 @@ namespace quorate::service {
 /// The products on every node that has an address, or the error for a node that does not respond.
 /// Fails with "not-offered" if the platform has no activation files.
 [[nodiscard]] Async<std::vector<product::NodeProducts>> lookAtProducts(ClusterService& cluster);
+[[nodiscard]] Async<Inventory> lookAtServices(ClusterService& cluster);
+[[nodiscard]] Async<product::LicenceList> lookAtLicences(ClusterService& cluster);
 
 /// Sends the chosen files to the nodes that lack them, node by node.
 [[nodiscard]] Change installActivations(const product::ActivationChoice& choice,
