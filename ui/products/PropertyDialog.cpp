@@ -46,7 +46,7 @@ PropertyDialog::PropertyDialog(const UiContext& context, service::ClusterService
     : QDialog(parent)
     , m_context(context)
     , m_cluster(cluster.status()->identity.id)
-    , m_isDescribed(quorate::factsOf(cluster.status()->identity.platform).offersTasks)
+    , m_offersTasks(quorate::factsOf(cluster.status()->identity.platform).offersTasks)
     , m_editor(new PropertyEditor(cluster, service, this))
 {
     const Theme& theme = context.theme;
@@ -145,7 +145,7 @@ void PropertyDialog::makeButtons()
     m_remove = add(tr("Remove"), "removePropertyButton");
     m_undo = add(tr("Undo"), "undoPropertyButton");
     row->addStretch(1);
-    m_apply = add(m_isDescribed ? tr("Save…") : tr("Save and redeploy…"), "applyPropertiesButton");
+    m_apply = add(m_offersTasks ? tr("Save…") : tr("Save and redeploy…"), "applyPropertiesButton");
     m_apply->setProperty("kind", QStringLiteral("primary"));
     m_more = add(tr("More"), "morePropertiesButton");
     m_more->setMenu(new QMenu(m_more));
@@ -157,7 +157,7 @@ void PropertyDialog::makeButtons()
     connect(more, &QPushButton::clicked, this, &PropertyDialog::addProperty);
     connect(m_remove, &QPushButton::clicked, this, &PropertyDialog::removeProperty);
     connect(m_undo, &QPushButton::clicked, m_editor, &PropertyEditor::undo);
-    connect(m_apply, &QPushButton::clicked, this, [this] { apply(!m_isDescribed); });
+    connect(m_apply, &QPushButton::clicked, this, [this] { apply(!m_offersTasks); });
     connect(close, &QPushButton::clicked, this, &QDialog::reject);
 }
 
@@ -214,7 +214,7 @@ void PropertyDialog::showChanges(const product::PropertyEdits& typed)
     m_undo->setEnabled(m_editor->canUndo());
     m_apply->setEnabled(!m_isSending && !changes.empty() && problem.isEmpty());
     m_more->setEnabled(m_apply->isEnabled());
-    m_more->setVisible(!m_isDescribed && !m_editor->set().redeploysItself);
+    m_more->setVisible(!m_offersTasks && !m_editor->set().redeploysItself);
 }
 
 void PropertyDialog::fillRow(int row, const product::Property& property)
@@ -297,7 +297,7 @@ void PropertyDialog::apply(bool redeploy)
                 Glyph::Triangle, Tone::Warn,
                 tr("These properties have changed since you opened them:\n%1\n%2")
                     .arg(product::diffText(m_editor->theirs()).translated(), advice));
-        } else if (m_isDescribed) {
+        } else if (m_offersTasks) {
             send(redeploy);
         } else {
             tryAndSend(redeploy);
@@ -337,7 +337,7 @@ void PropertyDialog::send(bool redeploy)
               [this, changes, isActivated, isRedeployed](const Result<int>& done) {
                   onSent(changes, done, isRedeployed);
                   if (done) {
-                      showPending(!isActivated && !m_isDescribed);
+                      showPending(!isActivated && !m_offersTasks);
                   }
               });
 }

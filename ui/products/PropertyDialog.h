@@ -47,7 +47,7 @@ private:
 
     const UiContext& m_context;
     ClusterId m_cluster;
-    bool m_isDescribed; ///< such a system has no dry run, and its redeploy is a task of its own
+    bool m_offersTasks; ///< such a system has no dry run, and its redeploy is a task of its own
     PropertyEditor* m_editor = nullptr;
     QComboBox* m_sets = nullptr;
     QTableWidget* m_table = nullptr;

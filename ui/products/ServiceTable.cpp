@@ -84,14 +84,14 @@ ServiceTable::ServiceTable(const UiContext& context, QWidget* page)
          {.id = u"nodes"_qs, .title = tr("Nodes"), .shownAtFirst = false}});
 }
 
-bool ServiceTable::isDescribed() const
+bool ServiceTable::offersTasks() const
 {
     return quorate::factsOf(cluster()->status()->identity.platform).offersTasks;
 }
 
 bool ServiceTable::isOffered() const
 {
-    return !isDescribed() || cluster()->platform().offered<platform::Workloads>().has_value();
+    return !offersTasks() || cluster()->platform().offered<platform::Workloads>().has_value();
 }
 
 /// Uses the cluster's terms: an appliance has services, but no workloads or images.
@@ -155,7 +155,7 @@ BarActions ServiceTable::pageActions(const product::Finding& headline)
     const auto hasServices = [](const NodeRecord& node) {
         return node.last && !node.last->self.services.empty();
     };
-    if (!isDescribed() && std::ranges::any_of(cluster()->status()->snapshot->nodes, hasServices)) {
+    if (!offersTasks() && std::ranges::any_of(cluster()->status()->snapshot->nodes, hasServices)) {
         const auto open = [this] { openDialog(new WebServerDialog(context(), *cluster(), this)); };
         actions.push_back(
             action("webServerButton", tr("Use a front-end web server…"), open, Rank::More));
@@ -185,14 +185,14 @@ ItemDetails ServiceTable::details(const QString& id)
         .events = eventsOf(workload)};
     const bool tells = cluster()->platform().offered<platform::Properties>().has_value();
     // A system definition says which of these it has, and its redeploy is a task.
-    const auto definition = isDescribed() ? cluster()->platform().definition() : nullptr;
+    const auto definition = offersTasks() ? cluster()->platform().definition() : nullptr;
     if (tells && (!definition || !definition->logs.isEmpty())) {
         const auto open = [this, serviceId] {
             openDialog(new LogDialog(context(), *cluster(), serviceId, this));
         };
         shown.actions.push_back(action("logsButton", tr("Show log"), open, Rank::Beside));
     }
-    if (!isDescribed()) {
+    if (!offersTasks()) {
         shown.actions.push_back(redeployAction("redeployButton", workload, Rank::Beside));
     }
     if (tells && (!definition || !definition->properties.source.isEmpty())) {

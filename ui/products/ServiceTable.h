@@ -23,7 +23,7 @@ private:
     using Sets = std::vector<product::PropertySet>;
     void showServices();
     [[nodiscard]] const Workload* workloadOf(const QString& id) const;
-    [[nodiscard]] bool isDescribed() const;
+    [[nodiscard]] bool offersTasks() const;
     [[nodiscard]] BarAction redeployAction(const char* name, const Workload& workload,
                                            BarAction::Rank rank);
     [[nodiscard]] ItemDetails::Part propertiesOf(const product::ServiceId& service);
