@@ -5,112 +5,210 @@
 #include "core/certificate/Rollout.h"
 #include "core/service/certificate/ByHand.h"
 #include "ui/certificates/CertificatesPane.h"
-#include "ui/certificates/ExchangePage.h"
+#include "ui/certificates/ExchangeDialog.h"
 #include "ui/certificates/JudgeDialog.h"
 #include "ui/certificates/RequestDialog.h"
 #include "ui/certificates/TrustPage.h"
-#include "ui/common/table/TableView.h"
+#include "ui/common/widget/PageScroll.h"
 
 #include <QApplication>
 #include <QDialog>
 #include <QLineEdit>
-#include <QPushButton>
+#include <QVBoxLayout>
 
 namespace quorate::scenes {
 namespace {
 
-ui::CertificatesPane* openCertificates(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+constexpr QSize kAllClustersSize(1000, 600);
+
+ui::CertificatesPane*
+openCertificates(std::unique_ptr<Stage>& stage, ui::Theme& theme,
+                 const service::ClusterStatus& cluster = fixtures::gatewayProd())
 {
-    stage = std::make_unique<Stage>(theme, fleet(fixtures::gatewayProd()));
+    stage = std::make_unique<Stage>(theme, fleet(cluster));
     stage->window->showPane(QStringLiteral("certificatesPane"));
-    return stage->window->findChild<ui::CertificatesPane*>();
+    return stage->window->findChild<ui::CertificatesPane*>(QStringLiteral("certificatesPane"));
 }
 
-Scene boardScene(const char* name, std::function<service::Board()> board)
+/// The answers of the fixtures arrive one after another.
+void letAnswersArrive()
+{
+    constexpr int kAnswersMax = 4;
+    for (int round = 0; round < kAnswersMax; ++round) {
+        QCoreApplication::processEvents();
+    }
+}
+
+Scene boardScene(const char* name, const std::function<service::Board()>& board,
+                 service::ClusterStatus (*cluster)() = fixtures::gatewayProd)
 {
     return {QString::fromLatin1(name),
-            [board](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
-                openCertificates(stage, theme);
+            [board, cluster](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
+                ui::CertificatesPane* pane = openCertificates(stage, theme, cluster());
+                stage->exchanges.nextPairs = {{.isDefault = true, .isOnHosts = true}};
                 stage->certificates.show(board());
-                auto* table =
-                    stage->window->findChild<ui::TableView*>(QStringLiteral("boardTable"));
-                if (table->proxy()->rowCount() > 0) {
-                    table->selectRow(0);
-                }
+                stage->window->setAttribute(Qt::WA_DontShowOnScreen);
+                stage->window->show();
+                pane->tick();
+                letAnswersArrive();
                 return stage->window.get();
             }};
 }
 
-/// `how`: 0 nothing chosen, 1 good, 2 blocked, 3 being applied, 4 by hand.
-Scene exchangeScene(const char* name, int how)
+/// The page without a cluster, as the sidebar has it.
+Scene allClustersScene(const char* name)
 {
     return {QString::fromLatin1(name),
-            [how](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
-                ui::CertificatesPane* pane = openCertificates(stage, theme);
-                stage->exchanges.nextPreview = fixtures::gatewayExchange(how == 2);
-                stage->exchanges.nextPreview->isByHand = how == 4;
-                stage->exchanges.nextProgress =
-                    how == 4 ? fixtures::gatewayByHand() : fixtures::gatewayProgress();
-                stage->exchanges.holdProgress = true;
-                auto& controller = pane->exchange().controller();
-                if (how > 0) {
-                    // Any key will do: the certificate details come from the fixture.
-                    const auto made =
-                        certificate::makeRequest({.commonName = QStringLiteral("any")});
-                    controller.addText(certificate::openKeyPem(made->key).reveal());
-                    QCoreApplication::processEvents(); // the rehearsal arrives
-                }
-                if (how >= 3) {
-                    controller.apply();
-                }
-                QCoreApplication::processEvents(); // the last answers arrive
-                return stage->window.get();
-            }};
-}
-/// The confirmation that `button` opens after a dry run with a warning.
-Scene certificateQuestionScene(const char* name, const char* button)
-{
-    return {QString::fromLatin1(name),
-            [button](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
-                ui::CertificatesPane* pane = openCertificates(stage, theme);
-                auto preview = fixtures::gatewayExchange(false);
-                preview.rehearsal.warnings = {
-                    Text::tr("Clients that do not trust %1 will get a certificate error")
-                        .arg(QLatin1String("Example Root CA"))};
-                const certificate::Certificate former =
-                    preview.rehearsal.places.front().now.chain.front();
-                stage->exchanges.nextRestore = {.sha256 = former.sha256,
-                                                .certificate = former,
-                                                .endpoints = int(preview.pair.sites.size())};
-                stage->exchanges.nextPreview = preview;
-                pane->exchange().controller().addText(fixtures::serverPem());
-                QCoreApplication::processEvents(); // the rehearsal arrives
-                pane->findChild<QPushButton*>(QLatin1String(button))->click();
-                QCoreApplication::processEvents(); // the dialog opens
-                return stage->window->findChild<QDialog*>();
+            [](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
+                stage = std::make_unique<Stage>(theme, fleet(fixtures::gatewayProd()));
+                stage->certificates.show(fixtures::errorBoard());
+                auto* frame = new QDialog(stage->window.get());
+                auto* pane = new ui::CertificatesPane(stage->context, frame);
+                (new QVBoxLayout(frame))->addWidget(new ui::PageScroll(pane, frame));
+                frame->resize(kAllClustersSize);
+                return frame;
             }};
 }
 
-Scene hostExchangeScene(const char* name, bool confirms)
+/// The same three files on both hosts of a proxy.
+service::Board proxyBoard()
+{
+    service::Board board = fixtures::warningBoard();
+    const std::vector<certificate::BoardRow> samples = std::exchange(board.rows, {});
+    const service::ClusterStatus cluster = fixtures::proxyPair();
+    for (const std::size_t sample : {0U, 2U, 4U}) {
+        for (const NodeRecord& node : cluster.snapshot->nodes) {
+            certificate::BoardRow row = samples.at(sample);
+            const QString file = QStringLiteral("/etc/haproxy/%1.pem")
+                                     .arg(row.chain.front().name.section(u'.', 0, 0));
+            row.place = certificate::labelledPlace(Text::tr("%1 on %2").arg(file, node.name));
+            row.place.clusterId = cluster.identity.id.value;
+            row.place.node = node.name;
+            row.place.file = file;
+            row.protocol.clear();
+            row.id = row.place.endpoint;
+            board.rows.push_back(std::move(row));
+        }
+    }
+    return board;
+}
+
+service::Board boardWithoutTls()
+{
+    certificate::Place place{.clusterId = fixtures::proxyPair().identity.id.value,
+                             .hasNoTls = true};
+    return {{certificate::uncheckedRow(place, Text::tr("No TLS endpoints are known"))},
+            fixtures::sceneTime()};
+}
+
+service::Board silentBoard()
+{
+    service::Board board = fixtures::goodBoard();
+    certificate::BoardRow silent = fixtures::errorBoard().rows.at(1);
+    silent.place.clusterId = fixtures::gatewayProd().identity.id.value;
+    board.rows.push_back(std::move(silent));
+    return board;
+}
+
+using ImportSteps = std::function<void(Stage& stage, ui::ExchangeController& work)>;
+
+Scene importScene(const char* name, const ImportSteps& steps,
+                  service::ClusterStatus (*cluster)() = fixtures::gatewayProd)
 {
     return {QString::fromLatin1(name),
-            [confirms](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
-                stage = std::make_unique<Stage>(theme, fleet(fixtures::proxyPair()));
-                stage->exchanges.nextPreview = fixtures::proxyExchange();
-                stage->exchanges.nextPairs = {stage->exchanges.nextPreview->pair,
-                                              {.id = certificate::kAllUses}};
-                stage->window->showPane(QStringLiteral("certificatesPane"));
-                auto& page = stage->window->findChild<ui::CertificatesPane*>()->exchange();
-                page.controller().addText(fixtures::serverPem());
-                page.controller().allow(certificate::kDropNames, true);
-                QCoreApplication::processEvents(); // the rehearsal arrives
-                if (!confirms) {
-                    return stage->window.get();
-                }
-                page.findChild<QPushButton*>(QStringLiteral("applyCertificateButton"))->click();
-                QCoreApplication::processEvents(); // the dialog opens
-                return stage->window->findChild<QDialog*>();
+            [steps, cluster](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
+                stage = std::make_unique<Stage>(theme, fleet(cluster()));
+                stage->exchanges.nextPreview = fixtures::gatewayExchange(false);
+                auto* dialog = new ui::ExchangeDialog(stage->context, cluster().identity.id,
+                                                      stage->window.get());
+                dialog->setAttribute(Qt::WA_DontShowOnScreen);
+                dialog->show();
+                steps(*stage, dialog->controller());
+                letAnswersArrive();
+                return dialog;
             }};
+}
+
+/// The verdict comes from the fixture. Without a key file, the key counts as being in the keychain.
+void addFiles(Stage& stage, ui::ExchangeController& work, bool hasOtherKey = false)
+{
+    stage.folder = std::make_unique<QTemporaryDir>();
+    QStringList paths{stage.folder->filePath(QStringLiteral("gateway-2026.crt"))};
+    static_cast<void>(service::writeFile(paths.last(), fixtures::serverPem()));
+    if (hasOtherKey) {
+        const auto made = certificate::makeRequest({.commonName = QStringLiteral("any")});
+        paths.append(stage.folder->filePath(QStringLiteral("gateway-2025.key")));
+        static_cast<void>(
+            service::writeFile(paths.last(), certificate::openKeyPem(made->key).reveal()));
+    }
+    work.begin({});
+    work.addFiles(paths);
+    letAnswersArrive();
+}
+
+void refuseKey(Stage& stage, ui::ExchangeController& work)
+{
+    certificate::Rehearsal& rehearsal = stage.exchanges.nextPreview->rehearsal;
+    rehearsal.key.clear();
+    rehearsal.blocking = {
+        Text::tr("The private key does not match %1").arg(rehearsal.chain[0].name)};
+    addFiles(stage, work, true);
+}
+
+ImportSteps installing(const service::ExchangeProgress& progress)
+{
+    return [progress](Stage& stage, ui::ExchangeController& work) {
+        stage.exchanges.nextPreview->isByHand = !progress.steps.isEmpty();
+        stage.exchanges.nextProgress = progress;
+        stage.exchanges.holdProgress = !progress.isComplete();
+        addFiles(stage, work);
+        work.apply();
+    };
+}
+
+service::ExchangeProgress completeProgress()
+{
+    service::ExchangeProgress progress = fixtures::gatewayProgress();
+    for (service::SiteProgress& site : progress.sites) {
+        site.state = service::SiteProgress::State::New;
+    }
+    return progress;
+}
+
+void replaceOnHosts(Stage& stage, ui::ExchangeController& work)
+{
+    stage.exchanges.nextPreview = fixtures::proxyExchange();
+    stage.exchanges.nextPreview->rehearsal.key = QStringLiteral("EC P-256");
+    stage.exchanges.nextPairs = {stage.exchanges.nextPreview->pair, {.id = certificate::kAllUses}};
+    addFiles(stage, work);
+    work.allow(certificate::kDropNames, true);
+}
+
+void rollBack(Stage& stage, ui::ExchangeController& work)
+{
+    const certificate::Certificate former =
+        stage.exchanges.nextPreview->rehearsal.places.front().now.chain.front();
+    stage.exchanges.nextRestore = {.sha256 = former.sha256, .certificate = former};
+    work.begin({});
+    work.rollBack();
+}
+
+std::vector<Scene> importScenes()
+{
+    return {importScene("certificate-import-empty", [](Stage&, ui::ExchangeController&) {}),
+            importScene("certificate-import-ready",
+                        [](Stage& stage, ui::ExchangeController& work) { addFiles(stage, work); }),
+            importScene("certificate-import-wrong-key", refuseKey),
+            importScene("certificate-import-blocked",
+                        [](Stage& stage, ui::ExchangeController& work) {
+                            stage.exchanges.nextPreview = fixtures::gatewayExchange(true);
+                            addFiles(stage, work);
+                        }),
+            importScene("certificate-import-installing", installing(fixtures::gatewayProgress())),
+            importScene("certificate-import-by-hand", installing(fixtures::gatewayByHand())),
+            importScene("certificate-import-done", installing(completeProgress())),
+            importScene("certificate-import-hosts", replaceOnHosts, fixtures::proxyPair),
+            importScene("certificate-import-rollback", rollBack)};
 }
 
 Scene trustScene(const char* name, const std::function<service::TrustMembers()>& servers)
@@ -159,17 +257,12 @@ std::vector<Scene> certificateScenes()
         boardScene("certificates-empty", [] { return service::Board{}; }),
         boardScene("certificates-good", fixtures::goodBoard),
         boardScene("certificates-warning", fixtures::warningBoard),
-        boardScene("certificates-error", fixtures::errorBoard),
+        boardScene("certificates-error", fixtures::errorBoard, fixtures::shopKube),
         boardScene("certificates-300", fixtures::largeBoard),
-        exchangeScene("certificate-exchange-empty", 0),
-        exchangeScene("certificate-exchange-good", 1),
-        exchangeScene("certificate-exchange-blocked", 2),
-        exchangeScene("certificate-exchange-applying", 3),
-        exchangeScene("certificate-exchange-by-hand", 4),
-        hostExchangeScene("certificate-hosts", false),
-        hostExchangeScene("certificate-hosts-confirm", true),
-        certificateQuestionScene("certificate-confirm-install", "applyCertificateButton"),
-        certificateQuestionScene("certificate-confirm-rollback", "boardRestoreButton"),
+        boardScene("certificates-hosts", proxyBoard, fixtures::proxyPair),
+        boardScene("certificates-no-tls", boardWithoutTls, fixtures::proxyPair),
+        boardScene("certificates-unchecked", silentBoard),
+        allClustersScene("certificates-all"),
         trustScene("certificate-trust-empty", [] { return service::TrustMembers{}; }),
         trustScene("certificate-trust", fixtures::replicaServers),
         judgeScene("certificate-judge-empty", ""),
@@ -188,6 +281,7 @@ std::vector<Scene> certificateScenes()
                           dialog->show();
                           return dialog;
                       }});
+    std::ranges::move(importScenes(), std::back_inserter(scenes));
     return scenes;
 }
 

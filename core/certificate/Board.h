@@ -31,7 +31,10 @@ struct Place {
     bool isPublic = true;
     /// Not empty: this place stands for endpoints that could not be listed, for this reason.
     Text unlisted{};
-    Text label{}; ///< not empty: shown instead of `endpoint`, which holds its English
+    Text label{};          ///< not empty: shown instead of `endpoint`, which holds its English
+    QString node{};        ///< the host on which it was read; empty: read from this computer
+    QString file{};        ///< its path on `node`; empty: it was read with a handshake
+    bool hasNoTls = false; ///< it stands for a cluster that lists no endpoints or files at all
     bool operator==(const Place&) const = default;
 };
 

@@ -6,10 +6,12 @@ quorate_library(NAME certificate
     Explain.cpp
     Files.cpp
     HostFile.cpp
+    Inputs.cpp
     JavaStore.cpp
     Judge.cpp
     LastKnown.cpp
     Leaf.cpp
+    Listing.cpp
     Pem.cpp
     Read.cpp
     Rehearsal.cpp

@@ -1,86 +1,88 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/cluster/ClusterService.h"
+#include "core/platform/feature/Certificates.h"
+#include "core/service/certificate/CertificateService.h"
+#include "core/system/Tasks.h"
 #include "ui/certificates/BoardTable.h"
-#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/ActionBar.h"
 #include "ui/context/UiContext.h"
 
 #include <QWidget>
 
-class QCheckBox;
-class QMenu;
-class QPushButton;
+class QVBoxLayout;
 
 namespace quorate::ui {
 
-class Card;
+class CertificateDetails;
+class EmptyState;
 class FilterBar;
-class ScopeLabel;
-class NoticeBar;
+class HeadlineBar;
 class TableView;
-class TextLabel;
 
-/// Lists all known certificates, earliest expiry first, with details of the selected one.
+/// Lists certificates, the most urgent first, with details of the selected one.
 class BoardPage final : public QWidget {
     Q_OBJECT
 
 public:
     BoardPage(const UiContext& context, QWidget* parent);
-    void setCluster(const service::ClusterService* cluster);
+    /// An empty ID lists all clusters and the additional endpoints.
+    void setCluster(const ClusterId& cluster);
     void refresh();
     void focusFilter();
-    void addAuthority();
+    /// The page's own cluster, or else that of the selected row. It may be empty.
+    [[nodiscard]] ClusterId target() const;
+    [[nodiscard]] QString chosenEndpoint() const;
+    /// The names that a successor of the selected certificate needs.
+    [[nodiscard]] QStringList neededNames() const;
 
 Q_SIGNALS:
-    /// Both name the cluster of the selected row, or else the current one.
-    void exchangeRequested(const quorate::ClusterId& cluster);
-    void restoreRequested(const quorate::ClusterId& cluster);
+    void exchangeRequested();
+    void restoreRequested();
     void judgeRequested();
     void requestRequested();
     void trustRequested();
+    void linkChosen(const QString& target);
 
 private:
-    [[nodiscard]] QLayout* makeActions();
-    void makeBar();
-    [[nodiscard]] QWidget* makeTable();
-    [[nodiscard]] QWidget* makeDetails();
+    /// What can be done on the target, as of one scan.
+    struct Offer {
+        ClusterId cluster{};
+        std::optional<TimePoint> scan{};
+        bool canReplace = false;
+        bool canRestore = false;
+        QString whyNot{};
+        std::vector<platform::CertificatePair> pairs{};
+        std::vector<systems::Task> tasks{};
+    };
+
+    [[nodiscard]] QWidget* makeList();
+    [[nodiscard]] const certificate::Entry* chosen() const;
+    [[nodiscard]] std::vector<certificate::BoardRow> ownRows() const;
     void look();
     void showBoard();
-    void showChosen();
-    void showActions();
-    [[nodiscard]] ClusterId target() const;
+    void showHeadline(const std::vector<certificate::BoardRow>& rows);
+    void showLines(std::vector<BoardLine> lines);
+    void findOffer();
+    [[nodiscard]] BarActions rowActions();
+    [[nodiscard]] BarActions pageActions();
     void editEndpoints();
-    void confirmAuthorities(const certificate::Bundle& found);
-    void listAuthorities(QMenu* menu);
     void save(bool asCalendar);
 
     const UiContext& m_context;
     service::CertificateService& m_certificates;
-    QString m_cluster;
-    ClusterId m_offeredFor;               ///< whose actions the buttons show
-    std::optional<TimePoint> m_offeredAt; ///< the scan after which they were determined
-    service::BoardPtr m_shown;
-    ScopeLabel* m_scope = nullptr;
+    ClusterId m_cluster;
+    Offer m_offer;
+    bool m_hasAuthorities = false;
+    QString m_followed; ///< the row that was selected because it was the most urgent
+    HeadlineBar* m_headline = nullptr;
     FilterBar* m_filter = nullptr;
-    TextLabel* m_age = nullptr;
-    QCheckBox* m_onlyThis = nullptr;
-    QPushButton* m_look = nullptr;
-    QPushButton* m_exchange = nullptr;
-    QPushButton* m_restore = nullptr;
-    QPushButton* m_trust = nullptr;
-    NoticeBar* m_notice = nullptr;
+    EmptyState* m_empty = nullptr;
+    QWidget* m_content = nullptr;
+    QVBoxLayout* m_list = nullptr;
     BoardTableModel* m_model = nullptr;
     TableView* m_table = nullptr;
-    QWidget* m_detailsPlace = nullptr;
-    Card* m_details = nullptr;
-    KeyValueList* m_facts = nullptr;
+    CertificateDetails* m_details = nullptr;
 };
-
-/// Describes the certificates' problems and their chain, for the user to read and copy.
-[[nodiscard]] std::vector<KeyValueItem>
-certificateFacts(const std::vector<certificate::Problem>& problems,
-                 const std::vector<certificate::Certificate>& chain,
-                 const std::optional<certificate::Certificate>& root);
 
 } // namespace quorate::ui

@@ -1,17 +1,22 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME ui_certificates
   SOURCES
+    Authorities.cpp
+    BoardActions.cpp
     BoardPage.cpp
     BoardPage.h
     BoardTable.cpp
+    CertificateDetails.cpp
+    CertificateDetails.h
     CertificatesPane.cpp
     CertificatesPane.h
     ExchangeController.cpp
     ExchangeController.h
-    ExchangeFacts.cpp
-    ExchangePage.cpp
-    ExchangePage.h
-    ExchangeTable.cpp
+    ExchangeDialog.cpp
+    ExchangeDialog.h
+    ImportFacts.cpp
+    InputList.cpp
+    InputList.h
     Intake.cpp
     JudgeController.cpp
     JudgeController.h

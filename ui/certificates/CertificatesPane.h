@@ -8,12 +8,12 @@
 namespace quorate::ui {
 
 class BoardPage;
-class ExchangePage;
+class ExchangeDialog;
 class PageStack;
 class TrustPage;
 
-/// Shows the list of all certificates, and leads to the pages that replace a cluster's certificate
-/// and that check trust between servers.
+/// Shows the certificates of its cluster, or without one those of all clusters and the additional
+/// endpoints. Leads to the import, and to the page that checks trust between servers.
 class CertificatesPane final : public Pane {
     Q_OBJECT
 
@@ -22,33 +22,26 @@ public:
     void focusFilter() override;
     void showMainPage() override;
     [[nodiscard]] bool isListShown() const;
-    ExchangePage& exchange(); ///< also shows the page
+    /// Opens the import for the pane's cluster, or else for that of the selected row.
+    ExchangeDialog& exchange();
     void openRequestDialog();
     TrustPage& trust(); ///< also shows the page
 
 protected:
-    /// Files dropped anywhere on the pane become the cluster's candidate.
+    /// Files dropped anywhere on the pane go to the import.
     void dragEnterEvent(QDragEnterEvent* event) override;
     void dropEvent(QDropEvent* event) override;
     void refresh() override;
     void onOtherCluster() override;
 
 private:
-    /// Each cluster has its own pages, so switching clusters interrupts nothing.
-    struct Work {
-        ExchangePage* exchange = nullptr;
-        TrustPage* trust = nullptr;
-        QWidget* shown = nullptr; ///< one of these pages, or the board
-    };
-    Work& work(); ///< for the current cluster
-    void showPage(QWidget* page);
-    /// Asks the window to show `id`. False if that cluster is still not the current one.
-    [[nodiscard]] bool turnTo(const ClusterId& id);
+    [[nodiscard]] ClusterId clusterId() const;
 
     const UiContext& m_context;
     PageStack* m_pages = nullptr;
     BoardPage* m_board = nullptr;
-    std::map<ClusterId, Work> m_work;
+    /// Each cluster has its own, so switching clusters loses nothing that the user has entered.
+    std::map<ClusterId, TrustPage*> m_trust;
 };
 
 } // namespace quorate::ui

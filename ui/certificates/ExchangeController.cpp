@@ -2,56 +2,45 @@
 #include "ui/certificates/ExchangeController.h"
 
 #include "core/base/Clock.h"
-#include "core/certificate/Files.h"
 #include "core/certificate/LastKnown.h"
 #include "core/certificate/Summary.h"
-#include "core/domain/PlatformFacts.h"
 #include "core/net/TrustStore.h"
 #include "core/service/certificate/ByHand.h"
 #include "core/service/certificate/CertificateService.h"
 #include "core/service/certificate/HostExchange.h"
-#include "core/service/cluster/ClusterRegistry.h"
 #include "ui/certificates/Intake.h"
-#include "ui/cluster/StateWords.h"
 
 #include <algorithm>
 
 namespace quorate::ui {
-namespace {
 
-using certificate::Bundle;
-
-/// A new server certificate replaces the previous one and its key.
-void makeRoom(Bundle& candidate, const Bundle& more)
+const platform::CertificatePair* pairAt(const std::vector<platform::CertificatePair>& pairs,
+                                        const QString& endpoint)
 {
-    const auto hasKey = [](const Bundle& of, const certificate::Certificate& one) {
-        return std::ranges::any_of(of.keys, [&](const auto& key) { return key.belongsTo(one); });
-    };
-    const auto isServer = [&](const certificate::Certificate& one) {
-        return !one.isAuthority || !one.names.isEmpty() || hasKey(more, one)
-               || hasKey(candidate, one);
-    };
-    const auto next = std::ranges::find_if(more.certificates, isServer);
-    if (next != more.certificates.end() && std::erase_if(candidate.certificates, isServer) > 0) {
-        std::erase_if(candidate.keys, [&](const auto& key) { return !key.belongsTo(*next); });
-        candidate.problems.clear();
+    auto found = std::ranges::find_if(pairs, [&endpoint](const platform::CertificatePair& pair) {
+        return std::ranges::any_of(pair.sites, [&endpoint](const platform::CertificateSite& site) {
+            return site.endpoint.text() == endpoint;
+        });
+    });
+    if (found == pairs.end()) {
+        found = std::ranges::find_if(pairs, &platform::CertificatePair::isDefault);
     }
+    return found == pairs.end() ? nullptr : &*found;
 }
 
-} // namespace
-
-ExchangeController::ExchangeController(const UiContext& context, QObject* parent)
-    : QObject(parent)
-    , m_context(context)
+ExchangeController::ExchangeController(const UiContext& context, ClusterId cluster)
+    : m_context(context)
     , m_exchanges(*context.exchanges)
+    , m_cluster(std::move(cluster))
 {
     connect(&m_exchanges, &service::ExchangeService::progressed, this,
             [this](const service::ExchangeProgress& progress) {
                 if (progress.cluster == m_cluster && m_phase == Phase::Applying) {
                     m_progress = progress;
-                    Q_EMIT changed();
+                    set(progress.isEnded ? Phase::Ended : Phase::Applying);
                 }
             });
+    connect(&context.runs, &service::RunService::runChanged, this, &ExchangeController::followRun);
     connect(context.certificates, &service::CertificateService::changed, this,
             &ExchangeController::followBoard);
     connect(context.certificates, &service::CertificateService::authoritiesChanged, this, [this] {
@@ -59,6 +48,16 @@ ExchangeController::ExchangeController(const UiContext& context, QObject* parent
             rehearse();
         }
     });
+}
+
+void ExchangeController::followRun(const RunId& id)
+{
+    if (id == m_run) {
+        const service::RunViewPtr view = m_context.runs.view(id);
+        // A run that waits for a person can be rolled back, like one that has ended.
+        const bool hasStopped = view && (run::isEnded(view->phase) || view->attention);
+        set(hasStopped ? Phase::Ended : Phase::Applying);
+    }
 }
 
 void ExchangeController::followBoard()
@@ -88,32 +87,26 @@ void ExchangeController::set(Phase phase)
     Q_EMIT changed();
 }
 
-void ExchangeController::setCluster(const ClusterId& cluster)
+void ExchangeController::begin(const QString& endpoint)
 {
-    if (cluster == m_cluster && m_phase != Phase::Empty) {
+    if (m_phase != Phase::Empty || m_hasFailed) {
         return; // keep the user's work in progress
     }
-    m_cluster = cluster;
-    m_pairs.clear();
-    m_pair.clear();
-    clear();
-    if (cluster.isEmpty()) {
-        return;
+    if (const service::ExchangeProgress* active = m_exchanges.active(m_cluster)) {
+        m_progress = *active; // an earlier window has started it
+        set(Phase::Applying);
     }
-    deliver(m_exchanges.pairs(cluster), this,
-            [this, cluster](const Result<std::vector<platform::CertificatePair>>& pairs) {
-                if (cluster != m_cluster) {
-                    return;
-                }
+    m_hasPairs = false;
+    deliver(m_exchanges.pairs(m_cluster), this,
+            [this, endpoint](const Result<std::vector<platform::CertificatePair>>& pairs) {
+                m_hasPairs = true;
+                m_pairs = pairs.value_or(std::vector<platform::CertificatePair>());
+                const platform::CertificatePair* pair = pairAt(m_pairs, endpoint);
+                m_pair = pair == nullptr ? QString() : pair->id;
                 if (!pairs) {
                     m_error = pairs.error();
-                } else {
-                    m_pairs = *pairs;
-                    const auto usual =
-                        std::ranges::find_if(m_pairs, &platform::CertificatePair::isDefault);
-                    m_pair = usual == m_pairs.end() ? QString() : usual->id;
                 }
-                Q_EMIT changed();
+                m_phase == Phase::Working ? rehearse() : set(m_phase);
             });
 }
 
@@ -136,24 +129,25 @@ void ExchangeController::allow(const QString& choice, bool isAllowed)
 
 service::ExchangeWish ExchangeController::wish() const
 {
-    return {m_cluster, m_pair, m_candidate, {}, m_isRollback, m_allowed};
+    return {.cluster = m_cluster,
+            .pair = m_pair,
+            .candidate = std::make_shared<const certificate::Bundle>(merged(m_inputs)),
+            .isRollback = m_isRollback,
+            .allowed = m_allowed};
 }
 
 void ExchangeController::clear()
 {
     m_isRollback = false;
     m_allowed.clear();
-    ++m_round;
-    m_candidate.reset();
-    m_preview.reset();
-    m_progress.reset();
-    m_error.reset();
-    set(Phase::Empty);
+    m_inputs.clear();
+    rehearse();
 }
 
 void ExchangeController::addFiles(const QStringList& paths)
 {
-    readChosen(m_context, this, paths, [this](Result<Bundle> bundle) { take(std::move(bundle)); });
+    readApart(m_context, this, paths,
+              [this](Result<certificate::Inputs> inputs) { take(std::move(inputs)); });
 }
 
 void ExchangeController::addText(const QByteArray& text)
@@ -163,61 +157,109 @@ void ExchangeController::addText(const QByteArray& text)
     }
     const bool isAsked = isEndpoint(text);
     const int round = isAsked ? ++m_round : 0;
-    if (isAsked) {
+    const QString name = isAsked ? QString::fromUtf8(text.trimmed()) : tr("Pasted text");
+    if (isAsked && m_phase != Phase::Ended) {
         set(Phase::Working);
     }
-    readPasted(m_context, this, text, [this, isAsked, round](Result<Bundle> bundle) {
-        if (!isAsked || round == m_round) {
-            take(std::move(bundle));
+    readPasted(m_context, this, text, [this, round, name](Result<certificate::Bundle> bundle) {
+        if (round != 0 && round != m_round) {
+            return;
         }
+        if (!bundle) {
+            take(fail(bundle.error()));
+            return;
+        }
+        certificate::Inputs pasted;
+        pasted.push_back({.name = name, .contents = *std::move(bundle)});
+        take(std::move(pasted));
     });
 }
 
-void ExchangeController::take(Result<Bundle> bundle)
+void ExchangeController::take(Result<certificate::Inputs> inputs)
 {
     if (m_phase == Phase::Applying) {
         return;
     }
-    if (!bundle) {
-        m_error = std::move(bundle).error();
-        set(m_phase != Phase::Working ? m_phase : m_preview ? Phase::Rehearsed : Phase::Empty);
+    if (m_phase == Phase::Ended || m_isRollback) {
+        clear();
+    }
+    if (!inputs) {
+        if (m_phase == Phase::Working) {
+            rehearse();
+        }
+        m_context.dialogs.showError(inputs.error(), [] {});
         return;
     }
-    m_isRollback = false;
     m_allowed.clear(); // they were allowed for other files
-    if (!m_candidate) {
-        m_candidate = std::make_shared<Bundle>(*std::move(bundle));
-    } else {
-        makeRoom(*m_candidate, *bundle);
-        certificate::merge(*m_candidate, *std::move(bundle));
-    }
+    addInputs(m_inputs, *std::move(inputs));
     rehearse();
+}
+
+void ExchangeController::remove(std::size_t input)
+{
+    if (m_phase != Phase::Applying && input < m_inputs.size()) {
+        m_inputs.erase(m_inputs.begin() + std::ptrdiff_t(input));
+        m_allowed.clear();
+        rehearse();
+    }
+}
+
+void ExchangeController::rollBack()
+{
+    if (m_phase != Phase::Applying) {
+        clear();
+        m_isRollback = true;
+        rehearse();
+    }
 }
 
 void ExchangeController::rehearse()
 {
-    if (!m_candidate && !m_isRollback) {
-        Q_EMIT changed();
-        return;
-    }
+    m_preview.reset();
+    m_restore.reset();
     m_progress.reset();
     m_error.reset();
+    m_run = {};
+    m_hasFailed = false;
     const int round = ++m_round;
+    if (m_inputs.empty() && !m_isRollback) {
+        set(Phase::Empty);
+        return;
+    }
     set(Phase::Working);
-    deliver(m_exchanges.rehearse(wish()), this,
-            [this, round](Result<service::ExchangePreview> preview) {
-                if (round != m_round) {
-                    return;
-                }
-                if (preview) {
-                    m_preview = *std::move(preview);
-                    set(Phase::Rehearsed);
-                } else {
-                    m_error = preview.error();
-                    m_preview.reset(); // it was for another candidate or pair
-                    set(Phase::Empty);
-                }
-            });
+    if (!m_hasPairs) {
+        return; // their arrival leads here again
+    }
+    const auto keepIn = [this, round](auto& place) {
+        return [this, round, kept = &place](const auto& found) {
+            if (round != m_round) {
+                return;
+            }
+            if (found) {
+                *kept = *found;
+            } else {
+                m_error = explained(found.error());
+            }
+            set(found ? Phase::Rehearsed : Phase::Empty);
+        };
+    };
+    if (m_isRollback && !isOnHosts()) {
+        deliver(m_exchanges.previewRestore(m_cluster, m_pair, {}), this, keepIn(m_restore));
+    } else {
+        deliver(m_exchanges.rehearse(wish()), this, keepIn(m_preview));
+    }
+}
+
+Error ExchangeController::explained(const Error& error) const
+{
+    // A keychain error is beside the point if nothing was saved there. That is done only for a
+    // pair that is read on request, and so has no chainPem.
+    const platform::CertificatePair* pair = chosen();
+    const bool isMoot = m_isRollback && !isOnHosts() && error.kind == ErrorKind::Storage
+                        && pair != nullptr
+                        && (pair->id == QLatin1String(service::kByHand)
+                            || (!pair->keepsFormer && !pair->chainPem.isEmpty()));
+    return isMoot ? service::noFormer() : error;
 }
 
 const platform::CertificatePair* ExchangeController::chosen() const
@@ -233,18 +275,13 @@ bool ExchangeController::canGoBack() const
         || (pair != nullptr && pair->id == QLatin1String(service::kByHand))) {
         return false; // the user keeps the previous pair
     }
-    if (m_progress && m_progress->isRestore && m_progress->isComplete()) {
-        return false;
-    }
-    // If the pair is only read on request (empty chainPem), we saved the previous one.
-    return m_phase == Phase::Ended
-           || (pair != nullptr && (pair->keepsFormer || pair->chainPem.isEmpty()));
+    return m_phase == Phase::Ended && !(m_progress && m_progress->isRestore);
 }
 
 bool ExchangeController::canApply() const
 {
-    return m_phase == Phase::Rehearsed && m_preview && m_preview->rehearsal.isGood()
-           && !m_preview->refusal;
+    return m_phase == Phase::Rehearsed
+           && (m_restore || (m_preview && m_preview->rehearsal.isGood() && !m_preview->refusal));
 }
 
 void ExchangeController::apply()
@@ -252,7 +289,10 @@ void ExchangeController::apply()
     if (!canApply()) {
         return;
     }
-    if (m_preview->onHosts) {
+    m_hasFailed = false;
+    if (m_restore) {
+        watch([this] { return m_exchanges.goBack(m_cluster, m_pair, {}, m_restore->sha256); });
+    } else if (m_preview->onHosts) {
         startRun();
     } else {
         watch([this] { return m_exchanges.apply(wish()); });
@@ -263,7 +303,7 @@ void ExchangeController::startRun()
 {
     service::StartRequest start;
     start.startedBy = m_context.userName;
-    start.consented = true; // the confirmation has shown the plan's impact and warnings
+    start.consented = true; // the verdict has shown the plan's impact and warnings
     std::ranges::transform(m_preview->onHosts->plan->warnings,
                            std::back_inserter(start.acceptedWarnings), &procedure::PlanWarning::id);
     m_error.reset();
@@ -271,62 +311,15 @@ void ExchangeController::startRun()
     deliver(m_exchanges.startRun(wish(), m_preview->differences, start), this,
             [this](const Result<RunId>& run) {
                 if (run) {
-                    clear();
-                    Q_EMIT runStarted(*run);
+                    m_run = *run;
+                    followRun(*run);
                 } else {
                     rehearse();
                     m_error = run.error();
+                    m_hasFailed = true;
                     Q_EMIT changed();
                 }
             });
-}
-
-void ExchangeController::previewRestore(
-    const std::function<void(const service::RestorePreview&)>& use)
-{
-    if (m_phase == Phase::Applying) {
-        return;
-    }
-    const service::ClusterService* cluster = m_context.clusters.service(m_cluster);
-    if (cluster == nullptr
-        || !quorate::factsOf(cluster->status()->identity.platform).findsCertificates) {
-        previewSavedPair(use);
-        return;
-    }
-    // `m_pairs` may not have arrived yet.
-    deliver(m_exchanges.pairs(m_cluster), this,
-            [this, use](const Result<std::vector<platform::CertificatePair>>& pairs) {
-                if (pairs && platform::areOnHosts(*pairs)) {
-                    clear();
-                    m_isRollback = true;
-                    rehearse();
-                } else {
-                    previewSavedPair(use);
-                }
-            });
-}
-
-void ExchangeController::previewSavedPair(
-    const std::function<void(const service::RestorePreview&)>& use)
-{
-    deliver(m_exchanges.previewRestore(m_cluster, m_pair, {}), this,
-            [this, use](const Result<service::RestorePreview>& target) {
-                if (target) {
-                    use(*target);
-                } else {
-                    // A keychain error is beside the point if nothing was saved there.
-                    const bool isMoot = target.error().kind == ErrorKind::Storage
-                                        && chosen() != nullptr && !canGoBack();
-                    m_error = isMoot ? service::noFormer() : target.error();
-                    Q_EMIT changed();
-                }
-            });
-}
-
-void ExchangeController::goBack(const service::RestorePreview& confirmed)
-{
-    clear();
-    watch([&] { return m_exchanges.goBack(m_cluster, m_pair, {}, confirmed.sha256); });
 }
 
 void ExchangeController::watch(const std::function<Async<service::ExchangeProgress>()>& send)
@@ -337,6 +330,7 @@ void ExchangeController::watch(const std::function<Async<service::ExchangeProgre
     deliver(send(), this, [this](const Result<service::ExchangeProgress>& end) {
         if (end) {
             m_progress = *end;
+            m_progress->isEnded = true;
             for (platform::CertificatePair& pair : m_pairs) {
                 pair.keepsFormer |= pair.id == m_pair;
             }
@@ -345,7 +339,8 @@ void ExchangeController::watch(const std::function<Async<service::ExchangeProgre
         } else {
             m_error = end.error();
             m_context.certificates->rescan(); // the cluster may have the certificate after all
-            set(m_preview ? Phase::Rehearsed : Phase::Empty);
+            m_hasFailed = true;
+            set(m_preview || m_restore ? Phase::Rehearsed : Phase::Empty);
         }
     });
 }

@@ -55,14 +55,15 @@ Bundle servedBy(const certificate::TrustMember& server)
     return bundle;
 }
 
-/// `fileName` is empty if there is no file, or if the problems name their files.
-void readOpened(const UiContext& context, QObject* owner, const QString& fileName,
-                const ReadWith& read, const BundleUse& use)
+/// Calls `use` with the password that the input needs, which may be empty. `fileName` is empty if
+/// there is no file, or if the problems name their files.
+void withPassword(const UiContext& context, QObject* owner, const QString& fileName,
+                  const ReadWith& read, const std::function<void(const Secret&)>& use)
 {
-    Result<Bundle> bundle = read({});
+    const Result<Bundle> bundle = read({});
     const auto locks = locksOf(bundle);
     if (locks.empty()) {
-        use(whole(std::move(bundle)));
+        use({});
         return;
     }
     // A password must open something. Without one, the unencrypted certificates are still usable.
@@ -81,22 +82,37 @@ void readOpened(const UiContext& context, QObject* owner, const QString& fileNam
                              .action = QObject::tr("Decrypt"),
                              .secret = true,
                              .problem = problem},
-                            [there = QPointer(owner), read, use](const QString& password) {
+                            [there = QPointer(owner), use](const QString& password) {
                                 if (there && !password.isNull()) {
-                                    use(whole(read(Secret(password.toUtf8()))));
+                                    use(Secret(password.toUtf8()));
                                 }
                             });
+}
+
+void withPasswordOf(const UiContext& context, QObject* owner, const QStringList& paths,
+                    const std::function<void(const Secret&)>& use)
+{
+    const auto read = [paths](const Secret& password) {
+        return certificate::readFiles(paths, password);
+    };
+    const QFileInfo only(paths.size() == 1 ? paths.first() : QString());
+    withPassword(context, owner, only.isFile() ? only.fileName() : QString(), read, use);
 }
 
 } // namespace
 
 void readChosen(const UiContext& context, QObject* owner, const QStringList& paths, BundleUse use)
 {
-    const auto read = [paths](const Secret& password) {
-        return certificate::readFiles(paths, password);
-    };
-    const QFileInfo only(paths.size() == 1 ? paths.first() : QString());
-    readOpened(context, owner, only.isFile() ? only.fileName() : QString(), read, use);
+    withPasswordOf(context, owner, paths, [paths, use = std::move(use)](const Secret& password) {
+        use(whole(certificate::readFiles(paths, password)));
+    });
+}
+
+void readApart(const UiContext& context, QObject* owner, const QStringList& paths, InputsUse use)
+{
+    withPasswordOf(context, owner, paths, [paths, use = std::move(use)](const Secret& password) {
+        use(certificate::readInputs(paths, password));
+    });
 }
 
 void readPasted(const UiContext& context, QObject* owner, QByteArray text, BundleUse use)
@@ -118,7 +134,8 @@ void readPasted(const UiContext& context, QObject* owner, QByteArray text, Bundl
     const auto read = [kept](const Secret& password) -> Result<Bundle> {
         return certificate::readBundle(kept->reveal(), password);
     };
-    readOpened(context, owner, {}, read, use);
+    withPassword(context, owner, {}, read,
+                 [read, use](const Secret& password) { use(whole(read(password))); });
 }
 
 bool isEndpoint(const QByteArray& text)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/certificate/Certificate.h"
+#include "core/certificate/Inputs.h"
 #include "ui/context/UiContext.h"
 
 class QMimeData;
@@ -14,6 +14,9 @@ using BundleUse = std::function<void(Result<certificate::Bundle>)>;
 
 /// Reads files and folders into one bundle.
 void readChosen(const UiContext& context, QObject* owner, const QStringList& paths, BundleUse use);
+using InputsUse = std::function<void(Result<certificate::Inputs>)>;
+/// Reads each of them apart, and keeps those that hold nothing usable.
+void readApart(const UiContext& context, QObject* owner, const QStringList& paths, InputsUse use);
 /// Reads pasted text, then wipes it. For a HOST:PORT, fetches the certificates it serves.
 void readPasted(const UiContext& context, QObject* owner, QByteArray text, BundleUse use);
 /// Whether the text is a HOST:PORT, in which case reading takes a while.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/JudgeDialog.h"
 
-#include "ui/certificates/BoardPage.h"
+#include "ui/certificates/BoardTable.h"
+#include "ui/certificates/CertificateDetails.h"
 #include "ui/certificates/Intake.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Labels.h"
@@ -177,7 +178,8 @@ void JudgeDialog::showState()
         m_notice->setNotice(Glyph::None, Tone::Plain, {});
     } else {
         const QString& host = m_controller.host();
-        const BoardSummary summary = summaryOf(summarize(*verdict, host));
+        const certificate::Summary found = summarize(*verdict, host);
+        const BoardSummary summary = summaryOf(found.standing(), found.text);
         m_notice->setNotice(summary.glyph, summary.tone, wrappable(summary.text));
     }
 }

@@ -114,6 +114,14 @@ Async<QString> makePracticeActivation(const service::ClusterService& cluster, QO
                        context);
 }
 
+Async<QStringList> makePracticeCertificate(const service::ClusterService& cluster, QObject* context)
+{
+    return andThen(runPractice(practiceFolderOf(cluster), {QStringLiteral("certificate")}, context),
+                   [](const QString& paths) {
+                       return Result<QStringList>(QString(paths).remove(u'\r').split(u'\n'));
+                   });
+}
+
 QString practiceVersionOffered(const UiContext& context, const service::ClusterService& cluster)
 {
     const auto next = nextPracticeVersion(cluster);

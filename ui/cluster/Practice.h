@@ -20,6 +20,9 @@ namespace quorate::ui {
                                                  QObject* context);
 [[nodiscard]] Async<QString> makePracticeActivation(const service::ClusterService& cluster,
                                                     QObject* context);
+/// Has the cluster's CA issue a certificate, and returns the paths of that and of its key.
+[[nodiscard]] Async<QStringList> makePracticeCertificate(const service::ClusterService& cluster,
+                                                         QObject* context);
 
 /// The version that makePracticePackage would make; empty unless a procedure leads to it.
 [[nodiscard]] QString practiceVersionOffered(const UiContext& context,

@@ -3,6 +3,7 @@
 
 #include "core/service/cluster/ClusterRegistry.h"
 #include "core/service/run/RunService.h"
+#include "ui/certificates/ExchangeDialog.h"
 #include "ui/cluster/Practice.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
@@ -99,6 +100,14 @@ WorkWatch::WorkWatch(const UiContext& context, QWidget* window)
     connect(&context.runs, &service::RunService::runChanged, this, &WorkWatch::onRunChanged);
     connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this,
             &WorkWatch::watchActs);
+    if (context.exchanges != nullptr) { // queued, so that the dialog has heard of it first
+        connect(context.exchanges, &service::ExchangeService::progressed, this,
+                [this](const service::ExchangeProgress& progress) {
+                    if (progress.isEnded && progress.isComplete()) {
+                        QTimer::singleShot(0, this, &WorkWatch::tellWhenNothingIsUnderWay);
+                    }
+                });
+    }
     watchActs();
 }
 
@@ -124,6 +133,12 @@ bool WorkWatch::isStaging() const
 {
     const auto* pane = m_window->findChild<UpgradePane*>();
     return pane != nullptr && pane->isStaging();
+}
+
+bool WorkWatch::isReplacingCertificate() const
+{
+    return std::ranges::any_of(m_window->findChildren<ExchangeDialog*>(),
+                               &ExchangeDialog::isInstalling);
 }
 
 std::vector<service::ActProgress> WorkWatch::actsUnderWay() const
@@ -208,6 +223,9 @@ QString WorkWatch::reasonToStay() const
         return isActUnderWay() ? tr("A run and an action are in progress")
                                : tr("A run is in progress");
     }
+    if (isReplacingCertificate()) {
+        return tr("A certificate is being installed");
+    }
     return isActUnderWay() ? tr("An action is in progress")
            : !ownRuns(m_context.runs, isHalfDone).empty()
                ? tr("A run is unfinished and waiting for you")
@@ -220,7 +238,7 @@ QStringList WorkWatch::consequencesOfQuitting() const
 {
     const auto acts = actsUnderWay();
     const auto any = [&acts](auto what) { return std::ranges::any_of(acts, what); };
-    const bool isWorking = isRunUnderWay() || !acts.empty();
+    const bool isWorking = isRunUnderWay() || !acts.empty() || isReplacingCertificate();
     QStringList consequence;
     if (isWorking) {
         consequence << tr("Work already sent to a node continues there.");

@@ -22,7 +22,8 @@ public:
     /// While true, the program keeps running without a window.
     [[nodiscard]] bool isAnythingUnderWay() const
     {
-        return isRunUnderWay() || isRunScheduled() || isActUnderWay() || isStaging();
+        return isRunUnderWay() || isRunScheduled() || isActUnderWay() || isStaging()
+               || isReplacingCertificate();
     }
     /// Quitting would abandon work or a stopped run, and the user has not agreed to that yet.
     [[nodiscard]] bool objectsToQuitting() const;
@@ -38,6 +39,7 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] bool isStaging() const;
+    [[nodiscard]] bool isReplacingCertificate() const;
     [[nodiscard]] std::vector<service::ActProgress> actsUnderWay() const;
     void watchActs();
     void onRunChanged(const RunId& id);

@@ -4,6 +4,7 @@
 #include "app/quoratectl/commands/CertificateText.h"
 #include "core/base/PlainFile.h"
 #include "core/certificate/Files.h"
+#include "core/certificate/Listing.h"
 #include "core/service/certificate/ByHand.h"
 
 #include <algorithm>
@@ -120,7 +121,11 @@ void show(Session& session, std::optional<int> days, const Board& board)
         printError(summary.text);
     } else {
         printBoard(board, session.now());
-        printHead(summary.text);
+        const auto headline = certificate::headlineOf(board.rows, session.now(), {.days = days});
+        printHead(headline.verdict);
+        if (!headline.details.isEmpty()) {
+            print(headline.details);
+        }
     }
     session.end(expiryExitCode(summary, days.has_value()));
 }

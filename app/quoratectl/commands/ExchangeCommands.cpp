@@ -7,6 +7,7 @@
 #include "app/quoratectl/commands/PlanFile.h"
 #include "core/certificate/Files.h"
 #include "core/service/certificate/HostExchange.h"
+#include "core/service/certificate/ImportVerdict.h"
 
 #include <QTextStream>
 
@@ -85,6 +86,26 @@ QJsonObject previewJson(const ExchangePreview& preview, TimePoint now)
          preview.refusal ? QJsonValue(toJson(*preview.refusal)) : QJsonValue()}};
 }
 
+void printVerdict(const service::ImportVerdict& verdict)
+{
+    for (const Text& line : verdict.warnings) {
+        printLabelled(Text::tr("Warning"), line);
+    }
+    printHead(verdict.title);
+    print(verdict.text);
+}
+
+/// Only a verdict that names a file needs them apart, so they are read again for that.
+certificate::Inputs namedInputs(const Arguments& arguments, const Rehearsal& rehearsal)
+{
+    const auto password = keyPassword(arguments);
+    if (!password || !rehearsal.key.isEmpty()) {
+        return {};
+    }
+    auto inputs = certificate::readInputs(arguments.positionals(), **password);
+    return inputs ? *std::move(inputs) : certificate::Inputs();
+}
+
 void printPreview(Session& session, const ExchangePreview& preview)
 {
     const Rehearsal& rehearsal = preview.rehearsal;
@@ -111,11 +132,14 @@ void printPreview(Session& session, const ExchangePreview& preview)
     for (const Text& line : preview.differences) {
         print(line);
     }
+    const auto verdict = importVerdict(preview, namedInputs(session.arguments(), rehearsal));
     for (const Text& line : rehearsal.blocking) {
         printLabelled(Text::tr("Error"), line);
     }
     for (const Text& line : rehearsal.warnings) {
-        printLabelled(Text::tr("Warning"), line);
+        if (!verdict.warnings.contains(line)) {
+            printLabelled(Text::tr("Warning"), line);
+        }
     }
     for (const certificate::Problem& problem : rehearsal.problems) {
         if (!rehearsal.warnings.contains(problem.text)
@@ -128,9 +152,10 @@ void printPreview(Session& session, const ExchangePreview& preview)
             printLabelled(Text::tr("Option"), Text::layout("%1: %2").arg(choice.id, choice.title));
         }
     }
-    printHead(preview.refusal ? Text::sentences(
-                  {Text::tr("This certificate cannot be installed"), describe(*preview.refusal)})
-                              : summarize(rehearsal).text);
+    if (preview.refusal && !rehearsal.isGood()) {
+        printLabelled(Text::tr("Error"), describe(*preview.refusal));
+    }
+    printVerdict(verdict);
 }
 
 void sayProgress(Session& session, const ExchangeProgress& progress)
@@ -158,7 +183,8 @@ void sayProgress(Session& session, const ExchangeProgress& progress)
                    {QStringLiteral("text"), progress.text().english()},
                    {QStringLiteral("endpoints"), sites}});
     } else {
-        printHead(progress.text());
+        printLabelled(Text::tr("Certificate"), progress.identity);
+        printVerdict(importVerdict(progress));
     }
     session.end(progress.isComplete() ? kDone : kRefused);
 }
@@ -316,10 +342,8 @@ void restoreSavedPair(Session& session, const ClusterId& id)
         session.services().exchanges().previewRestore(id, pair, folder),
         [&session, id, pair, folder](const service::RestorePreview& target) {
             if (!session.arguments().json()) {
-                print(Text::tr("The rollback will install %1.").arg(target.identity));
-                for (const Text& line : target.warnings) {
-                    printLabelled(Text::tr("Warning"), line);
-                }
+                printLabelled(Text::tr("Certificate"), target.identity);
+                printVerdict(importVerdict(target));
             }
             if (hasConsent(session, Text::tr("Restore this certificate?"))) {
                 follow(session,

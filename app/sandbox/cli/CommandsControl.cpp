@@ -6,6 +6,7 @@
 #include "app/sandbox/PackageFile.h"
 #include "app/sandbox/Processes.h"
 #include "app/sandbox/cli/Supervisor.h"
+#include "app/sandbox/node/ClusterCertificate.h"
 #include "app/sandbox/node/Faults.h"
 #include "core/base/Clock.h"
 #include "core/base/Json.h"
@@ -205,6 +206,22 @@ Result<void> package(const Options& options)
     return signer ? writePackage(*file, manifest, &*signer) : fail(signer.error());
 }
 
+Result<void> issueCertificate(const Options& options)
+{
+    const Result<Settings> settings = settingsOf(options);
+    if (!settings) {
+        return fail(settings.error());
+    }
+    const QString certificate = settings->path(QStringLiteral("practice.crt"));
+    const QString key = settings->path(QStringLiteral("practice.key"));
+    const Result<Identity> identity = ClusterCertificate::issue(*settings);
+    Result<void> saved = identity ? identity->save(certificate, key) : fail(identity.error());
+    if (saved) {
+        std::printf("%s\n%s\n", qPrintable(certificate), qPrintable(key));
+    }
+    return saved;
+}
+
 Result<void> status(const Options& options)
 {
     const Result<Settings> settings = settingsOf(options);
@@ -287,6 +304,13 @@ Commands controlCommands()
          {"--unsigned", "--stranger"},
          0,
          exitingZero(package)},
+        {"certificate",
+         "  quorate-sandbox certificate --dir DIR\n"
+         "      writes a new certificate for the cluster and its key, and prints their paths\n",
+         {"--dir"},
+         {},
+         0,
+         exitingZero(issueCertificate)},
         {"supervise", "", {"--dir", "--node"}, {"--fast"}, 0, asProcess(superviseNode)},
         {"node", "", {"--dir", "--node"}, {"--fast"}, 0, asProcess(runNode)},
     };

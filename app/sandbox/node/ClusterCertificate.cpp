@@ -62,20 +62,22 @@ QString ClusterCertificate::dnsName(const Settings& settings)
     return settings.name + QStringLiteral(".example");
 }
 
-Result<void> ClusterCertificate::generate(const Settings& settings)
+Result<Identity> ClusterCertificate::issue(const Settings& settings)
 {
     QStringList names{dnsName(settings)};
     for (const NodeEntry& node : settings.nodes) {
         names.append(nodeName(settings, node));
     }
+    const Result<Identity> authority = Identity::load(settings.path(QStringLiteral("ca.pem")),
+                                                      settings.path(QStringLiteral("ca.key")));
+    return authority ? makeServer(*authority, names.first(), names) : fail(authority.error());
+}
+
+Result<void> ClusterCertificate::generate(const Settings& settings)
+{
     const QString folder = settings.path(QStringLiteral("certificates/"));
     const Result<void> made = makeFolder(folder, Access::OwnerOnly);
-    const Result<Identity> authority = made
-                                           ? Identity::load(settings.path(QStringLiteral("ca.pem")),
-                                                            settings.path(QStringLiteral("ca.key")))
-                                           : fail(made.error());
-    const Result<Identity> identity =
-        authority ? makeServer(*authority, names.first(), names) : fail(authority.error());
+    const Result<Identity> identity = made ? issue(settings) : fail(made.error());
     return identity ? identity->save(folder + kGenerated + QStringLiteral(".pem"),
                                      folder + kGenerated + QStringLiteral(".key"))
                     : fail(identity.error());

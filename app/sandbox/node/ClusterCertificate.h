@@ -15,6 +15,8 @@ public:
         : m_node(node)
     {}
 
+    /// A new key and a certificate for all of the cluster's names, issued by its CA.
+    [[nodiscard]] static Result<Identity> issue(const Settings& settings);
     /// Generates the initial certificate of a new cluster, issued by the cluster's CA.
     [[nodiscard]] static Result<void> generate(const Settings& settings);
     [[nodiscard]] static QString dnsName(const Settings& settings);

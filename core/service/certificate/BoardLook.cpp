@@ -49,7 +49,11 @@ Sites listedOrNodes(const ClusterFile& file, Result<Sites> found)
         return withGap(file, found.error().message);
     }
     Sites sites = found && !found->empty() ? *std::move(found) : nodesOf(file);
-    return sites.empty() ? withGap(file, Text::tr("No TLS endpoints are known")) : sites;
+    if (sites.empty()) {
+        sites = withGap(file, Text::tr("No TLS endpoints are known"));
+        sites.back().place.hasNoTls = true;
+    }
+    return sites;
 }
 
 } // namespace

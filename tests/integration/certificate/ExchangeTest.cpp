@@ -3,7 +3,9 @@
 
 #include "tests/integration/ctl/Ctl.h"
 
+#include <QDir>
 #include <QFile>
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QSqlDatabase>
 #include <QSqlQuery>
@@ -204,6 +206,30 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
         }
     }
     EXPECT_EQ(after, before);
+}
+
+TEST_F(CertificateExchange, TheCommandLineHasTheSentencesOfTheWindow)
+{
+    const auto say = [this](const QStringList& words) {
+        QStringList options = ctl.options();
+        options.removeAll(text("--json"));
+        return test::runProgram(Ctl::program(), options + words, Seconds(60)).output.toStdString();
+    };
+    const auto issued =
+        test::runProgram(QFileInfo(Ctl::program()).dir().filePath(text("quorate-sandbox")),
+                         {text("certificate"), text("--dir"), cluster.folder()});
+    const QStringList files = QString::fromLocal8Bit(issued.output).trimmed().split(u'\n');
+    ASSERT_EQ(files.size(), 2) << issued.errors.toStdString();
+    const QString formerKey = cluster.folder() + text("/certificates/generated.key");
+    EXPECT_THAT(say({text("cert"), text("list")}),
+                testing::HasSubstr("All certificates are valid for at least"));
+    EXPECT_THAT(say({text("cert"), text("check"), files.first(), formerKey}),
+                testing::HasSubstr("generated.key does not belong to this certificate\n"
+                                   "It is the key of the certificate in use."));
+    const std::string replaced =
+        say(QStringList{text("cert"), text("replace"), text("--yes")} + files);
+    EXPECT_THAT(replaced, testing::HasSubstr("Ready to install\n"));
+    EXPECT_THAT(replaced, testing::HasSubstr("The new certificate is installed\n"));
 }
 
 class CertificateWithSpare : public CertificateExchange {

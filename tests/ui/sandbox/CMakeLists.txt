@@ -2,6 +2,7 @@
 # The real window on the real practice cluster: real processes, real requests, a store on disk.
 quorate_test(NAME ui_sandbox LABEL integration GUI TIMEOUT 900
   SOURCES
+    CertificateTest.cpp
     ConnectTest.cpp
     GateTest.cpp
     KillTest.cpp

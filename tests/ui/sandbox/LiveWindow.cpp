@@ -61,6 +61,8 @@ void LiveWindow::openProgram()
         m_theme, *m_dialogs, m_services->clock(), m_services->clusters(), m_services->upgrades(),
         m_services->runs(), m_services->activity(), m_services->attention(), m_services->timeline(),
         [this] { return m_services->evidenceIdentity(); }, nullptr, options.userName, home()});
+    m_context->certificates = &m_services->certificates();
+    m_context->exchanges = &m_services->exchanges();
     openWindow();
 }
 

@@ -134,7 +134,7 @@ TEST_F(CertificateAlerts, TheLinkLeadsToTheListWhereItIsNoLongerOffered)
     window->show();
     window->showPane(test::text("certificatesPane"));
     auto* pane = find<CertificatesPane>("certificatesPane");
-    pane->exchange();
+    pane->trust();
     attention->addSource([this](const ClusterId& id) {
         return service::certificateNeeds(fixtures::warningBoard(), id, clock.now());
     });

@@ -10,6 +10,7 @@
 #include "ui/cluster/Practice.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
+#include "ui/common/widget/HeadlineBar.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/home/HomePage.h"
@@ -133,7 +134,7 @@ TEST_F(Panes, ACertificateReplacementIsShownUntilItEnds)
     fixtures::FixtureCertificateService certificates;
     own.certificates = &certificates;
     const BoardPage list(own, nullptr);
-    const auto* notice = list.findChild<NoticeBar*>(test::text("boardNotice"));
+    const auto* notice = list.findChild<HeadlineBar*>();
     HomePage home(own, nullptr);
     OverviewPane pane(own, *window->findChild<NodeActions*>(), nullptr);
     pane.setCluster(&clusters->at(0));

@@ -5,6 +5,7 @@ quorate_test(NAME certificate_unit IN foundation_tests LABEL unit TIMEOUT 300
     BoardTest.cpp
     CorpusTest.cpp
     JudgeTest.cpp
+    ListingTest.cpp
     ReadTest.cpp
     RolloutTest.cpp
     UntidyTest.cpp

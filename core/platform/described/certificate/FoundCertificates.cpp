@@ -239,6 +239,8 @@ CertificateSite siteFor(const NodeId& node, const FoundCertificate& found,
     CertificateSite site{.place = certificate::labelledPlace(
                              Text::tr("%1 on %2").arg(visibleText(where), node.value))};
     site.place.role = visibleText(found.use);
+    site.place.node = node.value;
+    site.place.file = visibleText(found.file);
     site.place.isPublic = false;
     if (answer && answer->ok && !answer->text.isEmpty()) {
         site.known = answer->text;

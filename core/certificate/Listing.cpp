@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/certificate/Listing.h"
+
+#include "core/certificate/LastKnown.h"
+
+#include <QHash>
+
+#include <algorithm>
+#include <tuple>
+
+namespace quorate::certificate {
+namespace {
+
+bool differsFromPeers(const BoardRow& row)
+{
+    return std::ranges::count(row.problems, QStringLiteral("differs"), &Problem::code) > 0;
+}
+
+Standing standingOfPlace(const BoardRow& row, RowStatus status)
+{
+    if (status > RowStatus::Expiring) {
+        return Standing::Bad;
+    }
+    if (status == RowStatus::Expiring || isUnserved(row) || differsFromPeers(row)) {
+        return Standing::Warning;
+    }
+    return status == RowStatus::Valid ? Standing::Clear : Standing::Unknown;
+}
+
+/// A sort key that puts the most urgent place first.
+auto urgencyKey(const BoardRow& row, RowStatus status)
+{
+    return std::tuple(-int(standingOfPlace(row, status)), -int(status), row.endsAt);
+}
+
+Text distrustText(const BoardRow& row)
+{
+    const Problem* refusal = refusalOf(row);
+    const QString code = refusal == nullptr ? QString() : refusal->code;
+    if (code == u"self-signed") {
+        return Text::tr("Self-signed");
+    }
+    if (code == u"unknown-authority") {
+        return Text::tr("Untrusted root");
+    }
+    if (code == u"missing-intermediate") {
+        return Text::tr("Issuer missing");
+    }
+    return code == u"wrong-host" ? Text::tr("Name mismatch") : Text::tr("Not trusted");
+}
+
+Text currentTrouble(const Entry& entry)
+{
+    switch (entry.status) {
+    case RowStatus::Revoked: return Text::tr("Revoked");
+    case RowStatus::NotYetValid: return Text::tr("Not yet valid");
+    case RowStatus::Untrusted: return distrustText(entry.worst());
+    case RowStatus::Unchecked: return Text::tr("Not checked");
+    case RowStatus::Expired:
+    case RowStatus::Expiring:
+    case RowStatus::Valid: break;
+    }
+    if (std::ranges::any_of(entry.places, isUnserved)) {
+        return Text::tr("Not loaded");
+    }
+    if (std::ranges::any_of(entry.places, differsFromPeers)) {
+        return Text::tr("Differs");
+    }
+    if (!entry.worst().endsFirst.isEmpty() && entry.status != RowStatus::Valid) {
+        return Text::tr("Its CA expires first");
+    }
+    const bool hasWarning = std::ranges::any_of(entry.places, [](const BoardRow& row) {
+        return std::ranges::any_of(row.problems, [](const Problem& problem) {
+            return !problem.isError && !problem.isGap;
+        });
+    });
+    return hasWarning ? Text::tr("See the warning") : Text();
+}
+
+Text expiryVerdict(const Entry& entry, TimePoint now)
+{
+    const BoardRow& row = entry.worst();
+    const Text which = row.endsFirst.isEmpty()
+                           ? Text::tr("The certificate %1").arg(entry.leaf()->name)
+                           : Text::tr("The CA %1").arg(row.endsFirst);
+    return entry.status == RowStatus::Expired
+               ? Text::tr("%1 has expired").arg(which)
+               : Text::tr("%1 expires %2").arg(which, expiryText(entry, now));
+}
+
+/// For an entry that is bad or has a warning.
+Text troubleVerdict(const Entry& entry, TimePoint now)
+{
+    const BoardRow& row = entry.worst();
+    const QString& name = entry.leaf()->name;
+    switch (entry.status) {
+    case RowStatus::Expired:
+    case RowStatus::Expiring: return expiryVerdict(entry, now);
+    case RowStatus::Revoked: return Text::tr("The certificate %1 has been revoked").arg(name);
+    case RowStatus::NotYetValid: return Text::tr("The certificate %1 is not yet valid").arg(name);
+    case RowStatus::Untrusted:
+        return refusalOf(row)->code == u"wrong-host"
+                   ? Text::tr("The certificate %1 does not cover %2").arg(name, row.place.host)
+                   : Text::tr("This computer does not trust the certificate %1").arg(name);
+    case RowStatus::Unchecked:
+    case RowStatus::Valid: break;
+    }
+    return isUnserved(row)
+               ? Text::tr("The service has not loaded %1").arg(placeText(row))
+               : Text::tr("The certificate of %1 differs from the others").arg(placeText(row));
+}
+
+Text quietVerdict(const std::vector<Entry>& entries, const Summary& summary, int waiting,
+                  TimePoint now)
+{
+    if (waiting > 0) {
+        return Text::tr("Checking the certificates…");
+    }
+    if (entries.empty()) {
+        return Text::tr("No TLS certificates were found");
+    }
+    if (!summary.isComplete()) {
+        return summary.checked == 0 ? Text::tr("The certificates could not be checked")
+                                    : Text::tr("Some certificates could not be checked");
+    }
+    return Text::tr("All certificates are valid for at least %n days",
+                    "All certificates are valid for at least %n day",
+                    daysUntil(entries.front().worst().endsAt, now));
+}
+
+} // namespace
+
+const Certificate* Entry::leaf() const
+{
+    return worst().chain.empty() ? nullptr : &worst().chain.front();
+}
+
+std::vector<Entry> entriesOf(const std::vector<BoardRow>& rows, TimePoint now,
+                             std::optional<int> days)
+{
+    std::vector<std::pair<const BoardRow*, RowStatus>> judged;
+    for (const BoardRow& row : rows) {
+        if (!row.place.hasNoTls) {
+            judged.emplace_back(&row, statusOf(row, now, days));
+        }
+    }
+    std::ranges::stable_sort(judged, {},
+                             [](const auto& one) { return urgencyKey(*one.first, one.second); });
+    std::vector<Entry> entries;
+    QHash<QString, std::size_t> positions;
+    for (const auto& [row, status] : judged) {
+        const QString id =
+            row->chain.empty()
+                ? row->id
+                : QString(row->place.clusterId + fingerprintOf(row->chain.front().sha256));
+        if (!positions.contains(id)) {
+            positions.insert(id, entries.size());
+            entries.push_back({.id = id, .status = status});
+        }
+        entries[positions.value(id)].places.push_back(*row);
+    }
+    return entries;
+}
+
+Standing standingOf(const Entry& entry) { return standingOfPlace(entry.worst(), entry.status); }
+
+Text expiryText(const Entry& entry, TimePoint now)
+{
+    if (entry.leaf() == nullptr) {
+        return Text::tr("Unknown");
+    }
+    if (entry.status == RowStatus::Expired) {
+        return Text::tr("Expired");
+    }
+    const int days = spokenDaysUntil(entry.worst().endsAt, now);
+    if (days < 2) {
+        return days == 1 ? Text::tr("tomorrow") : Text::tr("today");
+    }
+    return Text::tr("in %n days", "in %n day", days);
+}
+
+Text troubleText(const Entry& entry)
+{
+    const Text trouble = currentTrouble(entry);
+    const bool isOld = std::ranges::any_of(
+        entry.places, [](const BoardRow& row) { return lastKnownOf(row) != nullptr; });
+    if (!isOld || entry.status == RowStatus::Unchecked) {
+        return trouble;
+    }
+    return trouble.isEmpty() ? Text::tr("Last known") : Text::tr("%1 (last known)").arg(trouble);
+}
+
+QStringList serversOf(const Entry& entry)
+{
+    QStringList servers;
+    for (const BoardRow& row : entry.places) {
+        const Place& place = row.place;
+        if (!place.node.isEmpty()) {
+            servers.append(place.node);
+        } else if (place.label.isEmpty()) {
+            servers.append(place.endpoint);
+        }
+    }
+    servers.removeDuplicates();
+    return servers;
+}
+
+Headline headlineOf(std::vector<BoardRow> rows, TimePoint now, const SummaryScope& scope)
+{
+    QStringList plain;
+    for (const BoardRow& row : rows) {
+        if (row.place.hasNoTls) {
+            plain.append(row.place.cluster);
+        }
+    }
+    std::erase_if(rows, [](const BoardRow& row) { return row.place.hasNoTls; });
+    const std::vector<Entry> entries = entriesOf(rows, now, scope.days);
+    const Summary summary = summarize(rows, now, scope);
+    Headline headline{.standing = summary.standing()};
+    if (!entries.empty()) {
+        headline.details = Text::sentences(
+            {summary.text,
+             plain.isEmpty()
+                 ? Text()
+                 : Text::tr("No TLS certificates were found on %1").arg(Text::list(plain))});
+        headline.standing = std::max(headline.standing, standingOf(entries.front()));
+    }
+    headline.verdict = !entries.empty() && standingOf(entries.front()) >= Standing::Warning
+                           ? troubleVerdict(entries.front(), now)
+                           : quietVerdict(entries, summary, scope.waiting, now);
+    return headline;
+}
+
+} // namespace quorate::certificate
