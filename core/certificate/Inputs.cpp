@@ -186,6 +186,21 @@ std::vector<Part> partsOf(const Inputs& inputs)
     return parts;
 }
 
+std::optional<Certificate> rootAmong(const Inputs& inputs, const std::vector<Certificate>& chain)
+{
+    if (chain.empty() || chain.back().isSelfIssued) {
+        return std::nullopt;
+    }
+    for (const Input& input : inputs) {
+        for (const Certificate& one : input.contents.certificates) {
+            if (one.isSelfIssued && one.subject == chain.back().issuer) {
+                return one;
+            }
+        }
+    }
+    return std::nullopt;
+}
+
 const Input* strayKeyIn(const Inputs& inputs)
 {
     const auto found = std::ranges::find_if(inputs, [&inputs](const Input& input) {

@@ -5,6 +5,7 @@
 #include "core/certificate/Certificate.h"
 
 #include <cstddef>
+#include <optional>
 #include <vector>
 
 /// The files that a new certificate is put together from, and what each of them adds.
@@ -35,6 +36,9 @@ struct Part {
 };
 /// Certificates, then chains, then keys, then inputs that hold none of these.
 [[nodiscard]] std::vector<Part> partsOf(const Inputs& inputs);
+/// The root above `chain`, if one of the inputs holds it.
+[[nodiscard]] std::optional<Certificate> rootAmong(const Inputs& inputs,
+                                                   const std::vector<Certificate>& chain);
 /// The first input with a key that belongs to no certificate of any input; null if there is none.
 [[nodiscard]] const Input* strayKeyIn(const Inputs& inputs);
 

@@ -11,6 +11,9 @@
 namespace quorate::certificate {
 namespace {
 
+constexpr qsizetype kServersNamed = 3; ///< more are only counted
+constexpr qsizetype kTreeIndent = 4;
+
 bool differsFromPeers(const BoardRow& row)
 {
     return std::ranges::count(row.problems, QStringLiteral("differs"), &Problem::code) > 0;
@@ -203,6 +206,116 @@ QStringList serversOf(const Entry& entry)
     }
     servers.removeDuplicates();
     return servers;
+}
+
+Text servedByText(const Entry& entry)
+{
+    const QStringList servers = serversOf(entry);
+    return servers.size() <= kServersNamed
+               ? Text(servers.join(QStringLiteral(", ")))
+               : Text::tr("%n endpoints", "%n endpoint", entry.places.size());
+}
+
+Text nameText(const Entry& entry)
+{
+    const Certificate* own = entry.leaf();
+    if (own == nullptr) {
+        return placeText(entry.worst());
+    }
+    return entry.worst().isSecond ? Text::layout("%1 (%2)").arg(own->name, own->key)
+                                  : Text(own->name);
+}
+
+Text issuerText(const Entry& entry)
+{
+    const Certificate* own = entry.leaf();
+    if (own == nullptr) {
+        return {};
+    }
+    return own->isSelfIssued ? Text::tr("Self-signed") : Text(own->issuerName);
+}
+
+const Certificate* untrustedRootOf(const Entry& entry)
+{
+    const Problem* refusal = refusalOf(entry.worst());
+    if (refusal == nullptr) {
+        return nullptr;
+    }
+    if (refusal->code == u"self-signed") {
+        return entry.leaf();
+    }
+    const auto& root = entry.worst().root;
+    return refusal->code == u"unknown-authority" && root ? &*root : nullptr;
+}
+
+Text chainTree(const std::vector<Certificate>& chain, const std::optional<Certificate>& root)
+{
+    TextList lines;
+    for (const Certificate& one : chain) {
+        lines.prepend(one.name);
+    }
+    if (root) {
+        lines.prepend(root->name);
+    } else if (!chain.empty() && !chain.back().isSelfIssued) {
+        lines.prepend(Text::tr("%1 (not at hand)").arg(chain.back().issuerName));
+    }
+    for (qsizetype depth = 1; depth < lines.size(); ++depth) {
+        lines[depth] =
+            Text::layout("%1└ %2").arg(QString(kTreeIndent * (depth - 1), u' '), lines[depth]);
+    }
+    return Text::join(lines, "\n");
+}
+
+std::vector<Finding> findingsIn(const Entry& entry)
+{
+    std::vector<Finding> findings;
+    if (const auto& error = entry.worst().error) {
+        findings.push_back({Standing::Unknown, describe(*error)});
+    }
+    std::vector<Problem> problems;
+    for (const BoardRow& row : entry.places) {
+        for (const Problem& problem : row.problems) {
+            if (std::ranges::count(problems, problem) == 0) {
+                problems.push_back(problem);
+            }
+        }
+    }
+    for (const Problem& problem : problems) {
+        TextList where;
+        for (const BoardRow& row : entry.places) {
+            if (std::ranges::count(row.problems, problem) > 0) {
+                where.append(placeText(row));
+            }
+        }
+        const Text text = Text::sentences({problem.text, problem.cure});
+        const Standing doubt = problem.isGap ? Standing::Unknown : Standing::Warning;
+        findings.push_back({problem.isError ? Standing::Bad : doubt,
+                            where.size() < std::ssize(entry.places)
+                                ? Text::layout("%1: %2").arg(Text::list(where), text)
+                                : text});
+    }
+    return findings;
+}
+
+Finding trustFinding(const std::vector<TrustCell>& cells)
+{
+    const auto count = [&cells](TrustCell::State state) {
+        return std::ranges::count(cells, state, &TrustCell::state);
+    };
+    const auto missing = count(TrustCell::State::Missing) + count(TrustCell::State::Misnamed);
+    if (missing > 0) {
+        return {Standing::Bad, Text::tr("Trust is missing for %1 of %n server pairs.",
+                                        "Trust is missing for %1 of %n server pair.", cells.size())
+                                   .arg(missing)};
+    }
+    if (const auto unknown = count(TrustCell::State::Unknown); unknown > 0) {
+        return {Standing::Unknown,
+                Text::tr("Trust is unknown for %1 of %n server pairs.",
+                         "Trust is unknown for %1 of %n server pair.", cells.size())
+                    .arg(unknown)};
+    }
+    return cells.empty() ? Finding{}
+                         : Finding{Standing::Clear, Text::tr("All servers trust each other.")};
 }
 
 Headline headlineOf(std::vector<BoardRow> rows, TimePoint now, const SummaryScope& scope)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/certificate/Summary.h"
+#include "core/certificate/Trust.h"
 
 #include <vector>
 
@@ -28,6 +29,23 @@ struct Entry {
 [[nodiscard]] Text troubleText(const Entry& entry);
 /// The hosts or endpoints that have it, each once.
 [[nodiscard]] QStringList serversOf(const Entry& entry);
+[[nodiscard]] Text servedByText(const Entry& entry); ///< counts them if they are many
+[[nodiscard]] Text nameText(const Entry& entry);     ///< of the place, if it was not checked
+[[nodiscard]] Text issuerText(const Entry& entry);
+/// The root that would make the entry trusted; null if there is none or it is not at hand.
+[[nodiscard]] const Certificate* untrustedRootOf(const Entry& entry);
+/// From the root down to the first of `chain`, a line each, indented below its issuer.
+[[nodiscard]] Text chainTree(const std::vector<Certificate>& chain,
+                             const std::optional<Certificate>& root);
+
+struct Finding {
+    Standing standing = Standing::Unknown;
+    Text text{};
+};
+/// Each problem once, with its remedy. One that only some places have names them.
+[[nodiscard]] std::vector<Finding> findingsIn(const Entry& entry);
+/// Whether the servers trust each other. Without cells, its text is empty.
+[[nodiscard]] Finding trustFinding(const std::vector<TrustCell>& cells);
 
 struct Headline {
     Standing standing = Standing::Unknown;

@@ -57,6 +57,7 @@ quorate_library(NAME service
     certificate/ExchangeServiceImpl.cpp
     certificate/ExchangeServiceImpl.h
     certificate/HostExchange.cpp
+    certificate/ImportParts.cpp
     certificate/ImportVerdict.cpp
     certificate/ServerTrust.cpp
     certificate/SigningRequests.cpp

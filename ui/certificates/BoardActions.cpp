@@ -4,6 +4,7 @@
 
 #include "core/domain/PlatformFacts.h"
 #include "core/service/certificate/ByHand.h"
+#include "core/service/certificate/ImportParts.h"
 #include "core/service/cluster/ClusterRegistry.h"
 #include "core/service/task/ClusterTasks.h"
 #include "ui/certificates/Authorities.h"
@@ -14,25 +15,8 @@
 #include <algorithm>
 
 namespace quorate::ui {
-namespace {
 
 using ActionRank = BarAction::Rank;
-
-/// The root that would make the entry trusted; null if there is none or it is not at hand.
-const certificate::Certificate* untrustedRootOf(const certificate::Entry* entry)
-{
-    const certificate::Problem* refusal = entry == nullptr ? nullptr : refusalOf(entry->worst());
-    if (refusal == nullptr) {
-        return nullptr;
-    }
-    if (refusal->code == u"self-signed") {
-        return entry->leaf();
-    }
-    const auto& root = entry->worst().root;
-    return refusal->code == u"unknown-authority" && root ? &*root : nullptr;
-}
-
-} // namespace
 
 void BoardPage::findOffer()
 {
@@ -74,24 +58,15 @@ void BoardPage::findOffer()
 
 QStringList BoardPage::neededNames() const
 {
-    const platform::CertificatePair* pair = pairAt(m_offer.pairs, chosenEndpoint());
-    const certificate::Certificate* own = chosen() == nullptr ? nullptr : chosen()->leaf();
-    if (own != nullptr && !own->names.isEmpty() && (pair == nullptr || pair->isOnHosts)) {
-        return own->names;
-    }
-    QStringList names;
-    if (pair != nullptr) {
-        std::ranges::transform(pair->names, std::back_inserter(names),
-                               &certificate::NeededName::name);
-    }
-    return names;
+    return service::namesToRequest(service::pairAt(m_offer.pairs, chosenEndpoint()),
+                                   chosen() == nullptr ? nullptr : chosen()->leaf());
 }
 
 BarActions BoardPage::rowActions()
 {
     const ClusterId id = target();
     const certificate::Entry* entry = chosen();
-    const certificate::Certificate* root = untrustedRootOf(entry);
+    const certificate::Certificate* root = entry == nullptr ? nullptr : untrustedRootOf(*entry);
     const ExchangeDialog* dialog = ExchangeDialog::existing(*this, id);
     const bool hasWork =
         activeExchange(m_context, id) != nullptr || (dialog != nullptr && dialog->hasOutcome());

@@ -14,18 +14,6 @@ using certificate::RowStatus;
 using certificate::Standing;
 using certificate::Urgency;
 
-constexpr qsizetype kServersNamed = 3; ///< more are counted, and named in the details
-
-QString nameOf(const BoardLine& line)
-{
-    const certificate::Certificate* own = line.entry.leaf();
-    if (own == nullptr) {
-        return placeText(line.entry.worst()).translated();
-    }
-    return line.entry.worst().isSecond ? QStringLiteral("%1 (%2)").arg(own->name, own->key)
-                                       : own->name;
-}
-
 BoardSummary expiryLook(const BoardLine& line)
 {
     switch (urgencyOf(line.entry.worst(), line.now)) {
@@ -50,23 +38,6 @@ BoardSummary troubleLook(const BoardLine& line)
                : summaryOf(standing, trouble);
 }
 
-QString issuerOf(const BoardLine& line)
-{
-    const certificate::Certificate* own = line.entry.leaf();
-    if (own == nullptr) {
-        return {};
-    }
-    return own->isSelfIssued ? QObject::tr("Self-signed") : own->issuerName;
-}
-
-QString serversText(const BoardLine& line)
-{
-    const QStringList servers = serversOf(line.entry);
-    return servers.size() <= kServersNamed
-               ? servers.join(QStringLiteral(", "))
-               : Text::tr("%n endpoints", "%n endpoint", line.entry.places.size()).translated();
-}
-
 /// A column that is hidden at first, with a value for each place.
 Column<BoardLine> placesColumn(const char* id, const QString& title,
                                QString (*value)(const BoardRow&))
@@ -85,12 +56,13 @@ Column<BoardLine> placesColumn(const char* id, const QString& title,
 BoardTableModel* makeBoardTableModel(QObject* parent)
 {
     using Row = BoardLine;
+    const auto name = [](const Row& line) { return nameText(line.entry).translated(); };
     std::vector<Column<Row>> columns;
     columns.push_back({.info = {.id = QStringLiteral("certificate"),
                                 .title = QObject::tr("Certificate"),
                                 .stretch = true},
-                       .text = nameOf,
-                       .toolTip = nameOf});
+                       .text = name,
+                       .toolTip = name});
     columns.push_back(
         {.info = {.id = QStringLiteral("days"), .title = QObject::tr("Expires")},
          .text = [](const Row& line) { return expiryText(line.entry, line.now).translated(); },
@@ -119,13 +91,13 @@ BoardTableModel* makeBoardTableModel(QObject* parent)
                        .text = [](const Row& line) { return line.cluster; }});
     columns.push_back(
         {.info = {.id = QStringLiteral("issuer"), .title = QObject::tr("Issuer"), .spare = 2},
-         .text = issuerOf});
+         .text = [](const Row& line) { return issuerText(line.entry).translated(); }});
     columns.push_back(
         {.info = {.id = QStringLiteral("servers"),
                   .title = QObject::tr("Served by"),
                   .stretch = true,
                   .spare = 1},
-         .text = serversText,
+         .text = [](const Row& line) { return servedByText(line.entry).translated(); },
          .toolTip = [](const Row& line) { return serversOf(line.entry).join(u'\n'); }});
     columns.push_back(placesColumn("endpoint", QObject::tr("Endpoints"), [](const BoardRow& row) {
         return placeText(row).translated();
@@ -148,6 +120,16 @@ BoardSummary summaryOf(Standing standing, const Text& text)
     case Standing::Bad: return {Glyph::Cross, Tone::Bad, text.translated()};
     }
     return {};
+}
+
+std::vector<AttentionItem> itemsOf(const std::vector<certificate::Finding>& findings)
+{
+    std::vector<AttentionItem> items;
+    for (const certificate::Finding& finding : findings) {
+        const BoardSummary look = summaryOf(finding.standing, finding.text);
+        items.push_back({{}, look.glyph, look.tone, wrappable(look.text)});
+    }
+    return items;
 }
 
 QString wrappable(QString text)

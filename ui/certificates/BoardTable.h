@@ -3,6 +3,7 @@
 
 #include "core/certificate/Listing.h"
 #include "ui/common/table/SnapshotTableModel.h"
+#include "ui/common/widget/Lists.h"
 
 namespace quorate::ui {
 
@@ -24,6 +25,7 @@ struct BoardSummary {
     QString text;
 };
 [[nodiscard]] BoardSummary summaryOf(certificate::Standing standing, const Text& text = {});
+[[nodiscard]] std::vector<AttentionItem> itemsOf(const std::vector<certificate::Finding>& findings);
 /// Breaks the line in the middle of each fingerprint, as inTwoLines does.
 [[nodiscard]] QString wrappable(QString text);
 

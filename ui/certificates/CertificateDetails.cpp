@@ -20,24 +20,6 @@ constexpr qsizetype kNamesInLines = 3; ///< more names share their lines
 
 QString dayOf(TimePoint time) { return toIso(time).section(u'T', 0, 0); }
 
-/// From the root down to the server's certificate, each indented below its issuer.
-QString chainTree(const std::vector<Certificate>& chain, const std::optional<Certificate>& root)
-{
-    QStringList lines;
-    for (const Certificate& one : chain) {
-        lines.prepend(one.name);
-    }
-    if (root) {
-        lines.prepend(root->name);
-    } else if (!chain.back().isSelfIssued) {
-        lines.prepend(CertificateDetails::tr("%1 (not at hand)").arg(chain.back().issuerName));
-    }
-    for (qsizetype depth = 1; depth < lines.size(); ++depth) {
-        lines[depth].prepend(QString(4 * (depth - 1), u' ') + QStringLiteral("└ "));
-    }
-    return lines.join(u'\n');
-}
-
 std::vector<KeyValueItem> mainFacts(const std::vector<Certificate>& chain,
                                     const std::optional<Certificate>& root)
 {
@@ -48,7 +30,7 @@ std::vector<KeyValueItem> mainFacts(const std::vector<Certificate>& chain,
         {CertificateDetails::tr("Valid"),
          CertificateDetails::tr("%1 to %2").arg(dayOf(own.notBefore), dayOf(own.notAfter))},
         {CertificateDetails::tr("Key"), own.key},
-        {CertificateDetails::tr("Chain"), chainTree(chain, root)}};
+        {CertificateDetails::tr("Chain"), chainTree(chain, root).translated()}};
     std::erase_if(items, [](const KeyValueItem& item) { return item.value.isEmpty(); });
     return items;
 }
@@ -97,40 +79,6 @@ std::vector<KeyValueItem> entryFacts(const certificate::Entry& entry)
     }
     if (!files.isEmpty()) {
         items.push_back({CertificateDetails::tr("File"), files.join(u'\n'), TextStyle::Fixed});
-    }
-    return items;
-}
-
-/// Each problem once. One that only some places have names them.
-std::vector<AttentionItem> problemItems(const certificate::Entry& entry)
-{
-    std::vector<AttentionItem> items;
-    if (const auto& error = entry.worst().error) {
-        items.push_back({{}, Glyph::Ring, Tone::Unknown, describe(*error).translated()});
-    }
-    std::vector<certificate::Problem> told;
-    for (const certificate::BoardRow& row : entry.places) {
-        for (const certificate::Problem& problem : row.problems) {
-            if (std::ranges::count(told, problem) > 0) {
-                continue;
-            }
-            told.push_back(problem);
-            TextList where;
-            for (const certificate::BoardRow& other : entry.places) {
-                if (std::ranges::count(other.problems, problem) > 0) {
-                    where.append(placeText(other));
-                }
-            }
-            Text text = Text::sentences({problem.text, problem.cure});
-            if (where.size() < std::ssize(entry.places)) {
-                text = Text::layout("%1: %2").arg(Text::list(where), text);
-            }
-            const auto doubt =
-                problem.isGap ? certificate::Standing::Unknown : certificate::Standing::Warning;
-            const BoardSummary look =
-                summaryOf(problem.isError ? certificate::Standing::Bad : doubt, text);
-            items.push_back({{}, look.glyph, look.tone, wrappable(look.text)});
-        }
     }
     return items;
 }
@@ -206,8 +154,8 @@ void CertificateDetails::setEntry(const certificate::Entry* entry, const QString
     }
     const certificate::BoardRow& worst = entry->worst();
     const bool isRead = entry->leaf() != nullptr;
-    m_name->setText(isRead ? entry->leaf()->name : placeText(worst).translated());
-    m_problems->setItems(problemItems(*entry));
+    m_name->setText(nameText(*entry).translated());
+    m_problems->setItems(itemsOf(findingsIn(*entry)));
     m_problems->setVisible(!m_problems->items().empty());
     m_facts->setItems(entryFacts(*entry));
     m_places->setItems(placeItems(*entry));

@@ -3,6 +3,7 @@
 
 #include "ui/certificates/BoardPage.h"
 #include "ui/certificates/ExchangeDialog.h"
+#include "ui/certificates/Intake.h"
 #include "ui/certificates/JudgeDialog.h"
 #include "ui/certificates/RequestDialog.h"
 #include "ui/certificates/TrustPage.h"
@@ -10,7 +11,6 @@
 #include "ui/common/widget/PageScroll.h"
 
 #include <QDragEnterEvent>
-#include <QMimeData>
 #include <QVBoxLayout>
 
 namespace quorate::ui {
@@ -97,9 +97,8 @@ void CertificatesPane::openRequestDialog()
 
 void CertificatesPane::dragEnterEvent(QDragEnterEvent* event)
 {
-    if (!m_board->target().isEmpty()
-        && (event->mimeData()->hasUrls() || event->mimeData()->hasText())) {
-        event->acceptProposedAction();
+    if (!m_board->target().isEmpty()) {
+        acceptFilesOrText(*event);
     }
 }
 

@@ -1,32 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/ExchangeController.h"
 
-#include "core/base/Clock.h"
-#include "core/certificate/LastKnown.h"
-#include "core/certificate/Summary.h"
-#include "core/net/TrustStore.h"
 #include "core/service/certificate/ByHand.h"
 #include "core/service/certificate/CertificateService.h"
 #include "core/service/certificate/HostExchange.h"
+#include "core/service/certificate/ImportParts.h"
 #include "ui/certificates/Intake.h"
 
 #include <algorithm>
 
 namespace quorate::ui {
-
-const platform::CertificatePair* pairAt(const std::vector<platform::CertificatePair>& pairs,
-                                        const QString& endpoint)
-{
-    auto found = std::ranges::find_if(pairs, [&endpoint](const platform::CertificatePair& pair) {
-        return std::ranges::any_of(pair.sites, [&endpoint](const platform::CertificateSite& site) {
-            return site.endpoint.text() == endpoint;
-        });
-    });
-    if (found == pairs.end()) {
-        found = std::ranges::find_if(pairs, &platform::CertificatePair::isDefault);
-    }
-    return found == pairs.end() ? nullptr : &*found;
-}
 
 ExchangeController::ExchangeController(const UiContext& context, ClusterId cluster)
     : m_context(context)
@@ -65,19 +48,7 @@ void ExchangeController::followBoard()
     if (m_phase != Phase::Ended || !m_progress) {
         return;
     }
-    const service::BoardPtr board = m_context.certificates->board();
-    for (service::SiteProgress& site : m_progress->sites) {
-        const auto row =
-            std::ranges::find_if(board->rows, [&site](const certificate::BoardRow& other) {
-                // The list may name the endpoint as an additional one, outside the cluster.
-                return other.place.endpoint == site.row.place.endpoint
-                       && other.address == site.row.address && !other.chain.empty()
-                       && !site.row.chain.empty() && other.chain.front() == site.row.chain.front();
-            });
-        if (row != board->rows.end() && lastKnownOf(*row) == nullptr) {
-            site.row.problems = row->problems;
-        }
-    }
+    takeProblems(*m_progress, m_context.certificates->board()->rows);
     Q_EMIT changed();
 }
 
@@ -101,7 +72,7 @@ void ExchangeController::begin(const QString& endpoint)
             [this, endpoint](const Result<std::vector<platform::CertificatePair>>& pairs) {
                 m_hasPairs = true;
                 m_pairs = pairs.value_or(std::vector<platform::CertificatePair>());
-                const platform::CertificatePair* pair = pairAt(m_pairs, endpoint);
+                const platform::CertificatePair* pair = service::pairAt(m_pairs, endpoint);
                 m_pair = pair == nullptr ? QString() : pair->id;
                 if (!pairs) {
                     m_error = pairs.error();
@@ -343,35 +314,6 @@ void ExchangeController::watch(const std::function<Async<service::ExchangeProgre
             set(m_preview || m_restore ? Phase::Rehearsed : Phase::Empty);
         }
     });
-}
-
-QString ExchangeController::report() const
-{
-    if (!m_preview) {
-        return {};
-    }
-    const certificate::Rehearsal& rehearsal = m_preview->rehearsal;
-    QStringList lines{tr("Certificate dry run, %1").arg(toIso(m_context.clock.now())),
-                      summarize(rehearsal).text.translated(),
-                      {}};
-    for (const certificate::Certificate& certificate : rehearsal.chain) {
-        lines.append(tr("%1, issued by %2, expires %3, SHA-256 %4")
-                         .arg(certificate.name, certificate.issuerName, toIso(certificate.notAfter),
-                              net::fingerprintText(certificate.sha256)));
-    }
-    lines.append(QString());
-    for (const certificate::NameCheck& check : rehearsal.names) {
-        lines.append(
-            (check.isCovered ? tr("Covers %1") : tr("Does not cover %1")).arg(check.needed.name));
-    }
-    lines.append(QString());
-    for (const certificate::Forecast& forecast : rehearsal.places) {
-        lines.append(
-            Text::layout("%1: %2").arg(placeText(forecast.now), forecast.text).translated());
-    }
-    lines.append(QString());
-    lines += translated(rehearsal.blocking + rehearsal.warnings + m_preview->differences);
-    return lines.join(QLatin1Char('\n')) + QLatin1Char('\n');
 }
 
 } // namespace quorate::ui

@@ -9,10 +9,6 @@
 
 namespace quorate::ui {
 
-/// The pair that `endpoint` serves, or else the default one; null if there is neither.
-[[nodiscard]] const platform::CertificatePair*
-pairAt(const std::vector<platform::CertificatePair>& pairs, const QString& endpoint);
-
 /// Replaces one cluster's certificate, from reading the files until every endpoint serves it. Has
 /// no widgets.
 class ExchangeController final : public QObject {
@@ -75,8 +71,6 @@ public:
     [[nodiscard]] bool isOnHosts() const { return platform::areOnHosts(m_pairs); }
     [[nodiscard]] bool isRollback() const { return m_isRollback; }
     [[nodiscard]] const QStringList& allowed() const { return m_allowed; }
-    /// The rehearsal as text, for saving.
-    [[nodiscard]] QString report() const;
 
 Q_SIGNALS:
     void changed();

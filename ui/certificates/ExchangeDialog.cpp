@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/ExchangeDialog.h"
 
+#include "core/base/Clock.h"
 #include "core/service/certificate/ByHand.h"
 #include "core/service/certificate/HostExchange.h"
+#include "core/service/certificate/ImportParts.h"
 #include "core/service/certificate/ImportVerdict.h"
 #include "core/service/cluster/ClusterRegistry.h"
 #include "core/service/cluster/Environments.h"
@@ -230,7 +232,10 @@ void ExchangeDialog::fitHeight()
 
 void ExchangeDialog::showState()
 {
-    const QString title = importTitle(m_work, identityIn(m_context, m_work.cluster()).name);
+    const QString name = identityIn(m_context, m_work.cluster()).name;
+    const QString title = m_work.isRollback() || (m_work.progress() && m_work.progress()->isRestore)
+                              ? tr("Roll back the certificate of %1").arg(name)
+                              : importTitle(m_work.preview(), m_work.chosen(), name).translated();
     m_title->setText(title);
     setWindowTitle(visibleText(title));
     m_banner->setContent(importBanner(m_context, m_work), bannerActions());
@@ -339,14 +344,17 @@ BarActions ExchangeDialog::bannerActions()
             Q_EMIT linkChosen(link);
         });
     }
-    if (lacksRoot(m_work)) {
-        offer("exchangeAuthorityButton", tr("Add CA…"), [this] {
-            if (const auto root = rootAmong(m_work)) {
-                confirmAuthorities(m_context, {.certificates = {*root}});
-            } else {
-                addAuthorities(m_context, this);
-            }
-        });
+    const auto& preview = m_work.preview();
+    if (m_work.progress() ? lacksRoot(*m_work.progress())
+                          : m_work.canApply() && preview && lacksRoot(*preview)) {
+        offer("exchangeAuthorityButton", tr("Add CA…"),
+              [this, chain = preview ? preview->rehearsal.chain : certificate::Chain()] {
+                  if (const auto root = rootAmong(m_work.inputs(), chain)) {
+                      confirmAuthorities(m_context, {.certificates = {*root}});
+                  } else {
+                      addAuthorities(m_context, this);
+                  }
+              });
     }
     if (isInstalling() && m_work.progress()) {
         offer("stopWatchingButton", tr("Stop monitoring"), [this] { m_work.stopWatching(); });
@@ -357,12 +365,7 @@ BarActions ExchangeDialog::bannerActions()
     return actions;
 }
 
-void ExchangeDialog::dragEnterEvent(QDragEnterEvent* event)
-{
-    if (event->mimeData()->hasUrls() || event->mimeData()->hasText()) {
-        event->acceptProposedAction();
-    }
-}
+void ExchangeDialog::dragEnterEvent(QDragEnterEvent* event) { acceptFilesOrText(*event); }
 
 void ExchangeDialog::dropEvent(QDropEvent* event)
 {
@@ -413,18 +416,18 @@ void ExchangeDialog::usePracticeCertificate()
 
 void ExchangeDialog::saveReport()
 {
-    m_context.dialogs.askSaveFile({.title = tr("Save dry run report"),
-                                   .fileName = QStringLiteral("certificate-dry-run.txt"),
-                                   .filters = {tr("Text files (*.txt)")}},
-                                  [this](const QString& path) {
-                                      const auto saved =
-                                          path.isEmpty()
-                                              ? Result<void>()
-                                              : service::writeFile(path, m_work.report().toUtf8());
-                                      if (!saved) {
-                                          m_context.dialogs.showError(saved.error(), [] {});
-                                      }
-                                  });
+    m_context.dialogs.askSaveFile(
+        {.title = tr("Save dry run report"),
+         .fileName = QStringLiteral("certificate-dry-run.txt"),
+         .filters = {tr("Text files (*.txt)")}},
+        [this,
+         report = importReport(*m_work.preview(), m_context.clock.now())](const QString& path) {
+            const auto saved =
+                path.isEmpty() ? Result<void>() : service::writeFile(path, report.toUtf8());
+            if (!saved) {
+                m_context.dialogs.showError(saved.error(), [] {});
+            }
+        });
 }
 
 } // namespace quorate::ui

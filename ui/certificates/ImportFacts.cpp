@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/ImportFacts.h"
 
-#include "core/certificate/Read.h"
 #include "core/service/certificate/ImportVerdict.h"
 #include "core/service/run/RunService.h"
 #include "ui/certificates/BoardTable.h"
 #include "ui/certificates/CertificateDetails.h"
 #include "ui/common/ErrorText.h"
 #include "ui/common/Format.h"
-
-#include <algorithm>
 
 namespace quorate::ui {
 namespace {
@@ -53,22 +50,6 @@ ProblemCard::Content waitingBanner(const ExchangeController& work)
 
 } // namespace
 
-QString importTitle(const ExchangeController& work, const QString& clusterName)
-{
-    if (work.isRollback() || (work.progress() && work.progress()->isRestore)) {
-        return QObject::tr("Roll back the certificate of %1").arg(clusterName);
-    }
-    QStringList names = work.preview() ? replacedNames(*work.preview()) : QStringList();
-    if (names.isEmpty() && work.chosen() != nullptr) {
-        const certificate::Bundle current = certificate::readBundle(work.chosen()->chainPem);
-        if (!current.certificates.empty()) {
-            names.append(current.certificates.front().name);
-        }
-    }
-    return names.size() == 1 ? QObject::tr("Replace %1 on %2").arg(names.first(), clusterName)
-                             : QObject::tr("Replace the certificate of %1").arg(clusterName);
-}
-
 ProblemCard::Content importBanner(const UiContext& context, const ExchangeController& work)
 {
     const auto verdict = currentVerdict(context, work);
@@ -103,18 +84,12 @@ ProblemCard::Content importBanner(const UiContext& context, const ExchangeContro
 
 std::vector<AttentionItem> importLines(const ExchangeController& work)
 {
-    std::vector<service::ImportCheck> checks;
     if (work.progress()) {
-        checks = importChecks(*work.progress());
-    } else if (work.preview() && work.phase() == ImportPhase::Rehearsed) {
-        checks = service::importChecks(work.preview()->rehearsal);
+        return itemsOf(importChecks(*work.progress()));
     }
-    std::vector<AttentionItem> items;
-    for (const service::ImportCheck& check : checks) {
-        const BoardSummary look = summaryOf(check.standing, check.text);
-        items.push_back({.glyph = look.glyph, .tone = look.tone, .text = look.text});
-    }
-    return items;
+    return work.preview() && work.phase() == ImportPhase::Rehearsed
+               ? itemsOf(service::importChecks(work.preview()->rehearsal))
+               : std::vector<AttentionItem>();
 }
 
 std::vector<KeyValueItem> importDetails(const ExchangeController& work)
@@ -132,7 +107,8 @@ std::vector<KeyValueItem> importDetails(const ExchangeController& work)
     const service::ExchangePreview& preview = *work.preview();
     std::vector<KeyValueItem> items;
     if (!preview.onHosts) { // there, the changes name each host's own certificate
-        items = certificateFacts({}, preview.rehearsal.chain, rootAmong(work));
+        items = certificateFacts({}, preview.rehearsal.chain,
+                                 rootAmong(work.inputs(), preview.rehearsal.chain));
     }
     if (!preview.pair.usedBy.isEmpty()) {
         items.push_back({QObject::tr("Used by"), preview.pair.usedBy.join(QStringLiteral(", "))});
@@ -142,37 +118,6 @@ std::vector<KeyValueItem> importDetails(const ExchangeController& work)
             {QObject::tr("Changes"), wrappable(translated(preview.differences).join(u'\n'))});
     }
     return items;
-}
-
-std::optional<certificate::Certificate> rootAmong(const ExchangeController& work)
-{
-    if (!work.preview() || work.preview()->rehearsal.chain.empty()) {
-        return std::nullopt;
-    }
-    const certificate::Certificate& top = work.preview()->rehearsal.chain.back();
-    for (const certificate::Input& input : work.inputs()) {
-        for (const certificate::Certificate& one : input.contents.certificates) {
-            if (one.isSelfIssued && one.subject == top.issuer && one != top) {
-                return one;
-            }
-        }
-    }
-    return std::nullopt;
-}
-
-bool lacksRoot(const ExchangeController& work)
-{
-    const auto isAboutRoot = [](const certificate::Problem& problem) {
-        return problem.code == u"unknown-authority";
-    };
-    if (work.progress()) {
-        return std::ranges::any_of(work.progress()->sites, [&](const service::SiteProgress& site) {
-            return site.state == service::SiteProgress::State::New
-                   && std::ranges::any_of(site.row.problems, isAboutRoot);
-        });
-    }
-    return work.canApply() && work.preview() && !work.isOnHosts()
-           && std::ranges::any_of(work.preview()->rehearsal.problems, isAboutRoot);
 }
 
 } // namespace quorate::ui

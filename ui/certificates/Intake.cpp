@@ -6,6 +6,7 @@
 #include "ui/common/dialog/Dialogs.h"
 
 #include <QCoreApplication>
+#include <QDropEvent>
 #include <QFileInfo>
 #include <QMimeData>
 #include <QPointer>
@@ -143,6 +144,13 @@ bool isEndpoint(const QByteArray& text)
     constexpr qsizetype kEndpointMax = 2000; // a long URL
     return text.size() < kEndpointMax && text.contains(':')
            && net::parseEndpoint(QString::fromUtf8(text.trimmed()));
+}
+
+void acceptFilesOrText(QDropEvent& drag)
+{
+    if (drag.mimeData()->hasUrls() || drag.mimeData()->hasText()) {
+        drag.acceptProposedAction();
+    }
 }
 
 QStringList draggedFiles(const QMimeData& data)

@@ -4,6 +4,7 @@
 #include "core/certificate/Inputs.h"
 #include "ui/context/UiContext.h"
 
+class QDropEvent;
 class QMimeData;
 
 namespace quorate::ui {
@@ -21,6 +22,7 @@ void readApart(const UiContext& context, QObject* owner, const QStringList& path
 void readPasted(const UiContext& context, QObject* owner, QByteArray text, BundleUse use);
 /// Whether the text is a HOST:PORT, in which case reading takes a while.
 [[nodiscard]] bool isEndpoint(const QByteArray& text);
+void acceptFilesOrText(QDropEvent& drag);
 /// The dragged files; empty if text was dragged.
 [[nodiscard]] QStringList draggedFiles(const QMimeData& data);
 

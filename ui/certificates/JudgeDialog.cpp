@@ -184,12 +184,7 @@ void JudgeDialog::showState()
     }
 }
 
-void JudgeDialog::dragEnterEvent(QDragEnterEvent* event)
-{
-    if (event->mimeData()->hasUrls() || event->mimeData()->hasText()) {
-        event->acceptProposedAction();
-    }
-}
+void JudgeDialog::dragEnterEvent(QDragEnterEvent* event) { acceptFilesOrText(*event); }
 
 void JudgeDialog::dropEvent(QDropEvent* event)
 {

@@ -2,6 +2,7 @@
 #include "ui/certificates/TrustPage.h"
 
 #include "core/net/TrustStore.h"
+#include "ui/certificates/BoardTable.h"
 #include "ui/certificates/Intake.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
@@ -256,28 +257,9 @@ void TrustPage::showWork(const std::vector<TrustCell>& cells)
     }
     m_work->setItems(items);
     m_shown->setItems(shown);
-    const auto count = [&cells](TrustState state) {
-        return std::ranges::count(cells, state, &TrustCell::state);
-    };
-    const auto missing = count(TrustState::Missing) + count(TrustState::Misnamed);
-    const auto unknown = count(TrustState::Unknown);
-    m_notice->setNotice(
-        missing > 0   ? Glyph::Cross
-        : unknown > 0 ? Glyph::Ring
-                      : Glyph::Check,
-        missing > 0   ? Tone::Bad
-        : unknown > 0 ? Tone::Unknown
-                      : Tone::Ok,
-        cells.empty() ? QString()
-        : missing > 0 ? Text::tr("Trust is missing for %1 of %n server pairs.",
-                                 "Trust is missing for %1 of %n server pair.", cells.size())
-                            .arg(missing)
-                            .translated()
-        : unknown > 0 ? Text::tr("Trust is unknown for %1 of %n server pairs.",
-                                 "Trust is unknown for %1 of %n server pair.", cells.size())
-                            .arg(unknown)
-                            .translated()
-                      : tr("All servers trust each other."));
+    const certificate::Finding finding = trustFinding(cells);
+    const BoardSummary look = summaryOf(finding.standing, finding.text);
+    m_notice->setNotice(look.glyph, look.tone, look.text);
     m_save->setEnabled(std::ranges::any_of(
         m_members, [](const TrustMember& member) { return !member.shown.empty(); }));
 }

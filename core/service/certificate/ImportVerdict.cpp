@@ -161,7 +161,7 @@ public:
         }
         same->places.append(place);
     }
-    void appendTo(std::vector<ImportCheck>& checks) const
+    void appendTo(std::vector<certificate::Finding>& checks) const
     {
         for (const Line& line : m_lines) {
             checks.push_back({line.check.standing, Text::layout("%1: %2").arg(
@@ -171,7 +171,7 @@ public:
 
 private:
     struct Line {
-        ImportCheck check;
+        certificate::Finding check;
         TextList places;
     };
     std::vector<Line> m_lines;
@@ -300,42 +300,24 @@ Text installTitle(const ExchangePreview& preview)
                           preview.pair.sites.size());
 }
 
-QStringList replacedNames(const ExchangePreview& preview)
+std::vector<certificate::Finding> importChecks(const certificate::Rehearsal& rehearsal)
 {
-    QStringList names;
-    if (preview.onHosts) {
-        for (const certificate::PairChange& pair : preview.onHosts->rollout.pairs) {
-            if (const certificate::Certificate* leaf = pair.file.leaf()) {
-                names.append(leaf->name);
-            }
-        }
-    } else {
-        for (const certificate::Forecast& place : preview.rehearsal.places) {
-            if (!place.now.chain.empty()) {
-                names.append(place.now.chain.front().name);
-            }
-        }
-    }
-    names.removeDuplicates();
-    return names;
-}
-
-std::vector<ImportCheck> importChecks(const certificate::Rehearsal& rehearsal)
-{
-    std::vector<ImportCheck> checks;
+    std::vector<certificate::Finding> checks;
     if (!rehearsal.chain.empty()) {
         checks.push_back(
             rehearsal.key.isEmpty()
-                ? ImportCheck{CheckStanding::Bad, Text::tr("No private key matches")}
-                : ImportCheck{CheckStanding::Clear,
-                              Text::tr("The private key matches (%1)").arg(rehearsal.key)});
+                ? certificate::Finding{CheckStanding::Bad, Text::tr("No private key matches")}
+                : certificate::Finding{
+                    CheckStanding::Clear,
+                    Text::tr("The private key matches (%1)").arg(rehearsal.key)});
         checks.push_back(
             hasFinding(rehearsal.problems, "missing-intermediate")
-                ? ImportCheck{CheckStanding::Bad,
-                              Text::tr("The intermediate or root certificate %1 is missing. Add "
-                                       "its file.")
-                                  .arg(rehearsal.chain.back().issuerName)}
-                : ImportCheck{
+                ? certificate::
+                    Finding{CheckStanding::Bad,
+                            Text::tr("The intermediate or root certificate %1 is missing. Add "
+                                     "its file.")
+                                .arg(rehearsal.chain.back().issuerName)}
+                : certificate::Finding{
                     CheckStanding::Clear,
                     Text::tr("The chain leads to %1").arg(rehearsal.chain.back().issuerName)});
     }
@@ -350,7 +332,7 @@ std::vector<ImportCheck> importChecks(const certificate::Rehearsal& rehearsal)
     return checks;
 }
 
-std::vector<ImportCheck> importChecks(const ExchangeProgress& progress)
+std::vector<certificate::Finding> importChecks(const ExchangeProgress& progress)
 {
     CheckLines lines;
     for (const SiteProgress& site : progress.sites) {
@@ -364,7 +346,7 @@ std::vector<ImportCheck> importChecks(const ExchangeProgress& progress)
                       Text::tr("Still serves a different certificate"), place);
         }
     }
-    std::vector<ImportCheck> checks;
+    std::vector<certificate::Finding> checks;
     lines.appendTo(checks);
     return checks;
 }

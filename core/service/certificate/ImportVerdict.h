@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/certificate/Inputs.h"
-#include "core/certificate/Summary.h"
+#include "core/certificate/Listing.h"
 #include "core/run/RunView.h"
 #include "core/service/certificate/ExchangeService.h"
 
@@ -28,15 +28,11 @@ struct ImportVerdict {
 
 /// "Install on 2 nodes"
 [[nodiscard]] Text installTitle(const ExchangePreview& preview);
-/// The names of the certificates that would be replaced, each once.
-[[nodiscard]] QStringList replacedNames(const ExchangePreview& preview);
 
-struct ImportCheck {
-    certificate::Standing standing = certificate::Standing::Unknown;
-    Text text{};
 };
 /// Endpoints with the same result share one line.
-[[nodiscard]] std::vector<ImportCheck> importChecks(const certificate::Rehearsal& rehearsal);
-[[nodiscard]] std::vector<ImportCheck> importChecks(const ExchangeProgress& progress);
+[[nodiscard]] std::vector<certificate::Finding>
+importChecks(const certificate::Rehearsal& rehearsal);
+[[nodiscard]] std::vector<certificate::Finding> importChecks(const ExchangeProgress& progress);
 
 } // namespace quorate::service

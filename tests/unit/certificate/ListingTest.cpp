@@ -15,7 +15,7 @@ using test::text;
 
 BoardRow fileOn(const char* node, const test::Forged& held)
 {
-    Place place = labelledPlace(text("/etc/tls.pem on ") + text(node));
+    Place place = labelledPlace(text("/etc/tls.pem on %1").arg(text(node)));
     place.isPublic = false;
     place.node = text(node);
     return boardRow({.place = place, .shown = readBundle(held.pem())}, {}, kForged);
