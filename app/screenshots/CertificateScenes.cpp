@@ -112,8 +112,8 @@ service::Board silentBoard()
 
 using ImportSteps = std::function<void(Stage& stage, ui::ExchangeController& work)>;
 
-Scene importScene(const char* name, const ImportSteps& steps,
-                  service::ClusterStatus (*cluster)() = fixtures::gatewayProd)
+Scene exchangeScene(const char* name, const ImportSteps& steps,
+                    service::ClusterStatus (*cluster)() = fixtures::gatewayProd)
 {
     return {QString::fromLatin1(name),
             [steps, cluster](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
@@ -193,22 +193,23 @@ void rollBack(Stage& stage, ui::ExchangeController& work)
     work.rollBack();
 }
 
-std::vector<Scene> importScenes()
+std::vector<Scene> exchangeScenes()
 {
-    return {importScene("certificate-import-empty", [](Stage&, ui::ExchangeController&) {}),
-            importScene("certificate-import-ready",
-                        [](Stage& stage, ui::ExchangeController& work) { addFiles(stage, work); }),
-            importScene("certificate-import-wrong-key", refuseKey),
-            importScene("certificate-import-blocked",
-                        [](Stage& stage, ui::ExchangeController& work) {
-                            stage.exchanges.nextPreview = fixtures::gatewayExchange(true);
-                            addFiles(stage, work);
-                        }),
-            importScene("certificate-import-installing", installing(fixtures::gatewayProgress())),
-            importScene("certificate-import-by-hand", installing(fixtures::gatewayByHand())),
-            importScene("certificate-import-done", installing(completeProgress())),
-            importScene("certificate-import-hosts", replaceOnHosts, fixtures::proxyPair),
-            importScene("certificate-import-rollback", rollBack)};
+    return {
+        exchangeScene("certificate-import-empty", [](Stage&, ui::ExchangeController&) {}),
+        exchangeScene("certificate-import-ready",
+                      [](Stage& stage, ui::ExchangeController& work) { addFiles(stage, work); }),
+        exchangeScene("certificate-import-wrong-key", refuseKey),
+        exchangeScene("certificate-import-blocked",
+                      [](Stage& stage, ui::ExchangeController& work) {
+                          stage.exchanges.nextPreview = fixtures::gatewayExchange(true);
+                          addFiles(stage, work);
+                      }),
+        exchangeScene("certificate-import-installing", installing(fixtures::gatewayProgress())),
+        exchangeScene("certificate-import-by-hand", installing(fixtures::gatewayByHand())),
+        exchangeScene("certificate-import-done", installing(completeProgress())),
+        exchangeScene("certificate-import-hosts", replaceOnHosts, fixtures::proxyPair),
+        exchangeScene("certificate-import-rollback", rollBack)};
 }
 
 Scene trustScene(const char* name, const std::function<service::TrustMembers()>& servers)
@@ -281,7 +282,7 @@ std::vector<Scene> certificateScenes()
                           dialog->show();
                           return dialog;
                       }});
-    std::ranges::move(importScenes(), std::back_inserter(scenes));
+    std::ranges::move(exchangeScenes(), std::back_inserter(scenes));
     return scenes;
 }
 

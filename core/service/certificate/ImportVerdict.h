@@ -29,7 +29,6 @@ struct ImportVerdict {
 /// "Install on 2 nodes"
 [[nodiscard]] Text installTitle(const ExchangePreview& preview);
 
-};
 /// Endpoints with the same result share one line.
 [[nodiscard]] std::vector<certificate::Finding>
 importChecks(const certificate::Rehearsal& rehearsal);
