@@ -77,7 +77,7 @@ void ExchangeController::begin(const QString& endpoint)
                 if (!pairs) {
                     m_error = pairs.error();
                 }
-                m_phase == Phase::Working ? rehearse() : set(m_phase);
+                m_isRollback || !m_inputs.empty() ? rehearse() : set(m_phase);
             });
 }
 

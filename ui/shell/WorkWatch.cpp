@@ -137,8 +137,9 @@ bool WorkWatch::isStaging() const
 
 bool WorkWatch::isReplacingCertificate() const
 {
-    return std::ranges::any_of(m_window->findChildren<ExchangeDialog*>(),
-                               &ExchangeDialog::isInstalling);
+    return std::ranges::any_of(m_window->findChildren<ExchangeDialog*>(), [](ExchangeDialog* one) {
+        return one->isInstalling() && one->controller().run().isEmpty(); // a run counts by itself
+    });
 }
 
 std::vector<service::ActProgress> WorkWatch::actsUnderWay() const

@@ -45,12 +45,13 @@ TEST_F(CertificatesPaneTest, TheVerdictSetsWarningsApartAndMergesEqualEndpoints)
 TEST_F(CertificatesPaneTest, AWrongKeyIsNamedAndCanBeRemoved)
 {
     const test::TempDir folder;
-    const test::Forged server = test::forge(test::serverWish());
-    const test::Forged former = test::forge(test::serverWish());
+    const test::Forged root = test::forge(test::authorityWish(text("Root")));
+    const test::Forged server = test::forge(test::serverWish(), &root);
+    const test::Forged former = test::forge(test::serverWish(), &root);
     certificate::BoardRow served;
     served.chain = certificate::readBundle(former.pem()).certificates;
     exchanges.nextPreview->rehearsal =
-        certificate::rehearse(certificate::readBundle(server.pem() + former.keyPem()),
+        certificate::rehearse(certificate::readBundle(server.pem() + root.pem() + former.keyPem()),
                               {.places = {served}}, test::kForged);
     work().addFiles({folder.write(text("new.crt"), server.pem()),
                      folder.write(text("old.key"), former.keyPem())});
@@ -330,6 +331,7 @@ TEST_F(CertificatesPaneTest, OnHostsOnlyWhatWasFoundIsOfferedAndARunInstallsIt)
     run::RunView view = fixtures::runAtNodeTwo();
     view.id = RunId{text("7f3a")};
     runs.add(view);
+    runs.update(view);
     EXPECT_TRUE(verdict().title.startsWith(text("Installing, step")));
     view.phase = run::RunPhase::Succeeded;
     runs.update(view);
