@@ -32,6 +32,7 @@ quorate_library(NAME service
     alert/Outbox.cpp
     alert/OutboxJson.cpp
     alert/OwedMessage.cpp
+    alert/PlannedTrouble.cpp
     alert/PoolWatch.cpp
     alert/PoolWatch.h
     alert/RunAlert.cpp

@@ -58,9 +58,8 @@ void Links::followLink(const QString& target)
     } else if (target.startsWith(QLatin1String("resume:"))) {
         m_window.nodeActions().setNode(target.mid(7));
         m_window.nodeActions().trigger(act::Resume{});
-    } else if (const bool isOfNodes = target == u"backups" || target == u"members";
-               isOfNodes || target == u"activations") {
-        const QString name = QLatin1String(isOfNodes ? "nodesPane" : "productsPane");
+    } else if (target == u"backups" || target == u"members") {
+        const QString name = QStringLiteral("nodesPane");
         m_window.showPaneOfSome(name);
         if (auto* pane = dynamic_cast<TabbedPane*>(m_window.findChild<Pane*>(name))) {
             pane->showPage(target + QLatin1String("Page"));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/Attention.h"
 
-#include "core/domain/OnlyVoter.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/run/StopCause.h"
 #include "core/run/Unserved.h"
@@ -10,6 +9,7 @@
 #include "core/domain/HostNotes.h"
 #include "core/quorum/LostSight.h"
 #include "core/quorum/Service.h"
+#include "core/service/alert/PlannedTrouble.h"
 #include "core/service/change/ActWords.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/StatusWords.h"
@@ -27,9 +27,6 @@ namespace {
 /// network for a few seconds. Our own choice.
 constexpr Millis kSilenceMax = Seconds(60);
 
-/// Polls may describe a handover for this long after it has ended. Our own choice.
-constexpr Millis kHandoverEcho = Seconds(10);
-
 /// When the run began to wait: the latest pause, or start or end of a step.
 std::optional<TimePoint> waitsSince(const run::RunView& view)
 {
@@ -38,55 +35,6 @@ std::optional<TimePoint> waitsSince(const run::RunView& view)
         latest = std::max({latest, step.startedAt, step.endedAt});
     }
     return latest;
-}
-
-/// True while we take out the cluster's only voter ourselves. That outage is planned and raises no
-/// alarm.
-bool isOutByUs(const ClusterService& service, const RunService& runs)
-{
-    const StatusPtr status = service.status();
-    const std::optional<NodeId> only = onlyVoter(*status);
-    if (!only) {
-        return false;
-    }
-    const auto active = runs.activeRun(status->identity.id);
-    const RunViewPtr view = active ? runs.view(*active) : nullptr;
-    return (view != nullptr && view->nodeOut == only && view->nodesSilent.empty()
-            && view->phase != run::RunPhase::Paused)
-           || std::ranges::any_of(service.activeActs(), [&only](const ActProgress& act) {
-                  return !act.ended && act.node == only && takesVoterAway(act.act);
-              });
-}
-
-bool hasJustActed(const run::StepView& step, TimePoint now)
-{
-    return !step.command.isEmpty() && step.attempts > 0 && step.startedAt
-           && now - *step.startedAt < kSilenceMax
-           && now - step.endedAt.value_or(now) < kHandoverEcho;
-}
-
-/// While an action hands a role over, and shortly after it, there may be no owner that serves.
-bool mayBeHandover(const run::RunView& view, TimePoint now)
-{
-    return std::ranges::any_of(
-        view.steps, [now](const run::StepView& step) { return hasJustActed(step, now); });
-}
-
-/// Whether all nodes respond, there is a leader, and only rules about a number of nodes are broken.
-bool lacksOnlyReplicas(const ClusterStatus& status)
-{
-    const quorum::Assessment& now = status.assessment;
-    return now.leader && !now.rules.empty()
-           && std::ranges::all_of(status.snapshot->nodes, &NodeRecord::isReachable)
-           && std::ranges::all_of(now.rules, [](const auto& count) {
-                  return count.rule.kind == AvailabilityRule::Kind::AtLeast || count.margin >= 0;
-              });
-}
-
-QStringList respondersInOutage(const ClusterStatus& status)
-{
-    return quorum::respondersInOutage(*status.snapshot, status.assessment,
-                                      status.assessedAt - quorum::kLostSightAfter);
 }
 
 /// Why hosts over SSH have to be reconnected by a person; empty if they do not.
@@ -435,79 +383,6 @@ Need stoppedRunNeed(const run::RunView& view, const run::Attention& stop)
         need.since = std::max(waitsSince(view), view.scheduledFor);
     }
     return need;
-}
-
-std::optional<NodeId> onlyVoter(const ClusterStatus& status)
-{
-    if (status.snapshot->nodes.size() == 1) {
-        return status.snapshot->nodes.front().id;
-    }
-    const quorum::Assessment& now = status.assessment;
-    const auto voter = std::ranges::find_if(now.verdicts, [&now](const quorum::VoterVerdict& one) {
-        return kindOf(now.kinds, one.node).isVoter;
-    });
-    const bool isAlone = now.verdicts.size() > 1 && voter != now.verdicts.end()
-                         && hasOneVoter(status.identity.rules, now.voters, now.kinds);
-    return isAlone ? std::optional(voter->node) : std::nullopt;
-}
-
-bool isTakingVoterAway(const ClusterService& service)
-{
-    return std::ranges::any_of(service.activeActs(), [](const ActProgress& act) {
-        return !act.ended && takesVoterAway(act.act);
-    });
-}
-
-bool isSwitchingOver(const run::RunView& view, TimePoint now)
-{
-    return !view.attention && std::ranges::any_of(view.steps, [now](const run::StepView& step) {
-        return step.handsOver && hasJustActed(step, now);
-    });
-}
-
-bool isPlannedTrouble(const ClusterService& service, const RunService& runs, TimePoint now)
-{
-    const StatusPtr status = service.status();
-    const quorum::Assessment& assessment = status->assessment;
-    const std::vector<quorum::Problem>& problems = assessment.service.problems;
-    const bool isLost =
-        assessment.state == quorum::ClusterState::Lost || !respondersInOutage(*status).isEmpty();
-    if (!isLost && assessment.service.headline.isEmpty()) {
-        return false;
-    }
-    const auto active = runs.activeRun(status->identity.id);
-    const RunViewPtr view = active ? runs.view(*active) : nullptr;
-    const bool isWorking =
-        view != nullptr && (!view->attention || view->attention->code == u"manual");
-    const OtherRunPtr other = otherRunUnderWay(*status);
-    const bool isOutByOther = other && !other->nodesOut().empty();
-    const NodeId only = onlyVoter(*status).value_or(NodeId{});
-    if ((isWorking && !view->nodesDown.empty())
-        || (isOutByOther
-            && (other->record.isOutage || std::ranges::count(other->nodesOut(), only) > 0))) {
-        return true;
-    }
-    const bool handsOver = (isWorking && mayBeHandover(*view, now))
-                           || (other && other->state == OtherRun::State::Running
-                               && std::chrono::abs(now - other->record.updatedAt) < kHandoverEcho);
-    const bool awaitsReplicas =
-        isWorking && isSwitchingOver(*view, now) && lacksOnlyReplicas(*status);
-    if (isLost && !awaitsReplicas) {
-        return handsOver && !assessment.leader && ownerRule(status->identity.rules) != nullptr;
-    }
-    const bool isNodeOut =
-        isOutByOther || (isWorking && view->nodeOut) || isTakingVoterAway(service);
-    const auto plan = isWorking ? runs.planOf(*active) : std::nullopt;
-    return std::ranges::all_of(problems, [&](const quorum::Problem& problem) {
-        if (problem.id == quorum::kNotReady
-            || (plan && plan->policy.repairs.contains(problem.id))) {
-            return true;
-        }
-        return problem.isOutage
-                   ? handsOver
-                         && (problem.id == quorum::kNoOwner || problem.id == quorum::kNotServing)
-                   : (handsOver || isNodeOut) && problem.id != quorum::kDiverged;
-    });
 }
 
 Attention::Attention(ClusterRegistry& clusters, const RunService& runs, const Clock& clock,

@@ -41,17 +41,6 @@ struct Need {
 /// `stop` is the run's `attention`, or what run::attentionNow makes of it.
 [[nodiscard]] Need stoppedRunNeed(const run::RunView& view, const run::Attention& stop);
 
-/// The node without which the service stops, if no other one votes.
-[[nodiscard]] std::optional<NodeId> onlyVoter(const ClusterStatus& status);
-/// Whether a reboot, or another act of ours that stops a voter, is in progress.
-[[nodiscard]] bool isTakingVoterAway(const ClusterService& service);
-/// Whether the run moves the leading role, or has just done so. Replicas then need a moment to
-/// follow.
-[[nodiscard]] bool isSwitchingOver(const run::RunView& view, TimePoint now);
-/// Whether our own run or act explains all that is wrong with the service.
-[[nodiscard]] bool isPlannedTrouble(const ClusterService& service, const RunService& runs,
-                                    TimePoint now);
-
 /// Everything that needs attention now, on all clusters: one list for the home page, the strip
 /// above each page, the cluster list, menus, notifications and alerts. Worst first. Lives on the
 /// GUI thread.

@@ -2,10 +2,11 @@
 #include "core/service/alert/Timeline.h"
 
 #include "core/base/Log.h"
+#include "core/quorum/OnlyVoter.h"
 #include "core/quorum/Service.h"
 #include "core/quorum/Standing.h"
-#include "core/service/alert/Attention.h"
 #include "core/service/alert/IncidentStates.h"
+#include "core/service/alert/PlannedTrouble.h"
 #include "core/service/connection/HistoryKeeper.h"
 #include "core/service/team/OtherRuns.h"
 
@@ -277,7 +278,7 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
 void Timeline::noteDependents(const ClusterStatus& status)
 {
     const ClusterId& id = status.identity.id;
-    const std::optional<NodeId> only = onlyVoter(status);
+    const std::optional<NodeId> only = quorum::onlyVoter(*status.snapshot, status.assessment);
     if (!only) {
         return;
     }
@@ -364,7 +365,9 @@ Text Timeline::plannedBy(const Key& key)
     const TimePoint now = m_clock.now();
     if (key.second.isEmpty()) { // the work on the only voter is a planned outage
         const ClusterService* service = m_clusters.service(key.first);
-        const auto only = service != nullptr ? onlyVoter(*service->status()) : std::nullopt;
+        const StatusPtr status = service != nullptr ? service->status() : nullptr;
+        const auto only =
+            status ? quorum::onlyVoter(*status->snapshot, status->assessment) : std::nullopt;
         return only ? plannedBy({key.first, *only}) : Text();
     }
     noteOrderOfOthers(key);

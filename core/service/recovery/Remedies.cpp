@@ -2,7 +2,7 @@
 #include "core/service/recovery/Remedies.h"
 
 #include "core/quorum/Service.h"
-#include "core/service/alert/Attention.h"
+#include "core/service/alert/PlannedTrouble.h"
 #include "core/service/team/OtherRuns.h"
 #include "core/system/Definition.h"
 

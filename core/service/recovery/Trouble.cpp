@@ -2,7 +2,7 @@
 #include "core/service/recovery/Trouble.h"
 
 #include "core/quorum/Service.h"
-#include "core/service/alert/Attention.h"
+#include "core/service/alert/PlannedTrouble.h"
 #include "core/service/run/Headline.h"
 #include "core/service/run/PlannedWork.h"
 #include "core/service/team/OtherRuns.h"

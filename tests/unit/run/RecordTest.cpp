@@ -126,6 +126,23 @@ TEST_F(JobRecord, AParallelJobThatNeverBeganIsSentAtItsTurn)
     EXPECT_EQ(fetches(), "done1 running1 running1");
 }
 
+TEST_F(JobRecord, NodesThatRespondLateStillWorkAtTheSameTime)
+{
+    m_bench.start();
+    m_bench.stepTo(u"Fetch"_qs);
+    const NodeId first = m_bench.plan.steps.front().node.value_or(NodeId{});
+    m_bench.lookWith([&first](NodeRecord& node) {
+        if (node.id != first) {
+            node.last.reset();
+        }
+    });
+    ASSERT_EQ(fetches(), "running1 planned0 planned0");
+    m_bench.feed(event::Performed{m_bench.state.serial, OperationId{u"job"_qs}});
+    endJob(OperationStatus::State::Succeeded);
+    m_bench.lookOn();
+    EXPECT_EQ(fetches(), "done1 running1 running1");
+}
+
 TEST_F(JobRecord, ACancelWaitsForTheParallelJobs)
 {
     failFirstFetch();
