@@ -70,6 +70,8 @@ Scene allClustersScene(const char* name)
             }};
 }
 
+service::ClusterStatus proxyHosts() { return fixtures::proxyPair(); }
+
 /// The same three files on both hosts of a proxy.
 service::Board proxyBoard()
 {
@@ -208,7 +210,7 @@ std::vector<Scene> exchangeScenes()
         exchangeScene("certificate-import-installing", installing(fixtures::gatewayProgress())),
         exchangeScene("certificate-import-by-hand", installing(fixtures::gatewayByHand())),
         exchangeScene("certificate-import-done", installing(completeProgress())),
-        exchangeScene("certificate-import-hosts", replaceOnHosts, fixtures::proxyPair),
+        exchangeScene("certificate-import-hosts", replaceOnHosts, proxyHosts),
         exchangeScene("certificate-import-rollback", rollBack)};
 }
 
@@ -260,8 +262,8 @@ std::vector<Scene> certificateScenes()
         boardScene("certificates-warning", fixtures::warningBoard),
         boardScene("certificates-error", fixtures::errorBoard, fixtures::shopKube),
         boardScene("certificates-300", fixtures::largeBoard),
-        boardScene("certificates-hosts", proxyBoard, fixtures::proxyPair),
-        boardScene("certificates-no-tls", boardWithoutTls, fixtures::proxyPair),
+        boardScene("certificates-hosts", proxyBoard, proxyHosts),
+        boardScene("certificates-no-tls", boardWithoutTls, proxyHosts),
         boardScene("certificates-unchecked", silentBoard),
         allClustersScene("certificates-all"),
         trustScene("certificate-trust-empty", [] { return service::TrustMembers{}; }),

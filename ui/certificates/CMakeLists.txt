@@ -2,7 +2,6 @@
 quorate_library(NAME ui_certificates
   SOURCES
     Authorities.cpp
-    BoardActions.cpp
     BoardPage.cpp
     BoardPage.h
     BoardTable.cpp
