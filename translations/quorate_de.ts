@@ -460,58 +460,6 @@
 <context>
     <name>QObject</name>
     <message>
-        <source>The CA %1 expires first</source>
-        <translation>Die CA %1 läuft zuerst ab</translation>
-    </message>
-    <message>
-        <source>Self-signed</source>
-        <translation>Selbstsigniert</translation>
-    </message>
-    <message>
-        <source>Untrusted root</source>
-        <translation>Root-CA nicht vertrauenswürdig</translation>
-    </message>
-    <message>
-        <source>Issuer missing</source>
-        <translation>Aussteller fehlt</translation>
-    </message>
-    <message>
-        <source>Name mismatch</source>
-        <translation>Name passt nicht</translation>
-    </message>
-    <message>
-        <source>Not trusted</source>
-        <translation>Nicht vertrauenswürdig</translation>
-    </message>
-    <message>
-        <source>Valid</source>
-        <translation>Gültig</translation>
-    </message>
-    <message>
-        <source>Not checked</source>
-        <translation>Nicht geprüft</translation>
-    </message>
-    <message>
-        <source>Expiring</source>
-        <translation>Läuft ab</translation>
-    </message>
-    <message>
-        <source>Not yet valid</source>
-        <translation>Noch nicht gültig</translation>
-    </message>
-    <message>
-        <source>Revoked</source>
-        <translation>Widerrufen</translation>
-    </message>
-    <message>
-        <source>Expired</source>
-        <translation>Abgelaufen</translation>
-    </message>
-    <message>
-        <source>Endpoint</source>
-        <translation>Endpunkt</translation>
-    </message>
-    <message>
         <source>Address</source>
         <translation>Adresse</translation>
     </message>
@@ -528,10 +476,6 @@
         <translation>Unbekannt</translation>
     </message>
     <message>
-        <source>Expires in</source>
-        <translation>Restlaufzeit</translation>
-    </message>
-    <message>
         <source>Status</source>
         <translation>Status</translation>
     </message>
@@ -540,52 +484,12 @@
         <translation>Zertifikat</translation>
     </message>
     <message>
-        <source>Issued by</source>
-        <translation>Ausgestellt von</translation>
-    </message>
-    <message>
         <source>Protocol</source>
         <translation>Protokoll</translation>
     </message>
     <message>
         <source>Details</source>
         <translation>Details</translation>
-    </message>
-    <message>
-        <source>Active since %1</source>
-        <translation>Aktiv seit %1</translation>
-    </message>
-    <message>
-        <source>Active</source>
-        <translation>Aktiv</translation>
-    </message>
-    <message>
-        <source>Previous certificate restored</source>
-        <translation>Vorheriges Zertifikat wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>Restored, but not trusted</source>
-        <translation>Wiederhergestellt, nicht vertrauenswürdig</translation>
-    </message>
-    <message>
-        <source>Active, but not trusted</source>
-        <translation>Aktiv, aber nicht vertrauenswürdig</translation>
-    </message>
-    <message>
-        <source>Not restored yet</source>
-        <translation>Noch nicht wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>Not replaced yet</source>
-        <translation>Noch nicht ersetzt</translation>
-    </message>
-    <message>
-        <source>No response</source>
-        <translation>Keine Antwort</translation>
-    </message>
-    <message>
-        <source>Current issuer</source>
-        <translation>Aktueller Aussteller</translation>
     </message>
     <message>
         <source>Result</source>
@@ -650,10 +554,6 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>Age</source>
-        <translation>Alter</translation>
     </message>
     <message>
         <source>Started</source>
@@ -840,10 +740,6 @@
         <translation>kein Quorum</translation>
     </message>
     <message>
-        <source>rule broken</source>
-        <translation>Regel verletzt</translation>
-    </message>
-    <message>
         <source>%1 old</source>
         <translation>%1 alt</translation>
     </message>
@@ -964,10 +860,6 @@
         <translation>Sofort vergeben</translation>
     </message>
     <message>
-        <source>No usage recorded</source>
-        <translation>Keine Nutzung erfasst</translation>
-    </message>
-    <message>
         <source>Version %1</source>
         <translation>Version %1</translation>
     </message>
@@ -1040,10 +932,6 @@
         <translation>d. MMMM yyyy</translation>
     </message>
     <message>
-        <source>dddd d MMMM yyyy, HH:mm</source>
-        <translation>dddd, d. MMMM yyyy, HH:mm</translation>
-    </message>
-    <message>
         <source>Production</source>
         <translation>Produktion</translation>
     </message>
@@ -1064,88 +952,8 @@
         <translation>Nicht gleichzeitige Nutzung</translation>
     </message>
     <message>
-        <source>By hour</source>
-        <translation>Pro Stunde</translation>
-    </message>
-    <message>
-        <source>By day</source>
-        <translation>Pro Tag</translation>
-    </message>
-    <message>
-        <source>By week</source>
-        <translation>Pro Woche</translation>
-    </message>
-    <message>
-        <source>By month</source>
-        <translation>Pro Monat</translation>
-    </message>
-    <message>
         <source>All data</source>
         <translation>Alle Daten</translation>
-    </message>
-    <message>
-        <source>Peak usage per hour</source>
-        <translation>Spitzenwert pro Stunde</translation>
-    </message>
-    <message>
-        <source>Peak usage per day</source>
-        <translation>Spitzenwert pro Tag</translation>
-    </message>
-    <message>
-        <source>Peak usage per week</source>
-        <translation>Spitzenwert pro Woche</translation>
-    </message>
-    <message>
-        <source>Peak usage per %1 hours</source>
-        <translation>Spitzenwert pro %1 Stunden</translation>
-    </message>
-    <message>
-        <source>Not running</source>
-        <translation>Läuft nicht</translation>
-    </message>
-    <message>
-        <source>%1 of %2, redeploy needed</source>
-        <translation>%1 von %2, neu ausrollen</translation>
-    </message>
-    <message>
-        <source>Restarts</source>
-        <translation>Neustarts</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Running</source>
-        <translation>Läuft</translation>
-    </message>
-    <message>
-        <source>Namespace</source>
-        <translation>Namespace</translation>
-    </message>
-    <message>
-        <source>Kind</source>
-        <translation>Art</translation>
-    </message>
-    <message>
-        <source>Image</source>
-        <translation>Image</translation>
-    </message>
-    <message>
-        <source>Last seen</source>
-        <translation>Zuletzt gesehen</translation>
-    </message>
-    <message>
-        <source>Object</source>
-        <translation>Objekt</translation>
-    </message>
-    <message>
-        <source>Count</source>
-        <translation>Anzahl</translation>
-    </message>
-    <message>
-        <source>Message</source>
-        <translation>Meldung</translation>
     </message>
     <message>
         <source>Step</source>
@@ -1228,10 +1036,6 @@
         <translation>Prüfung</translation>
     </message>
     <message>
-        <source>Differs from other endpoints</source>
-        <translation>Weicht von anderen Endpunkten ab</translation>
-    </message>
-    <message>
         <source>Quorum needs %1 of %2</source>
         <translation>Quorum erfordert %1 von %2</translation>
     </message>
@@ -1268,46 +1072,6 @@
         <translation>Anwenden</translation>
     </message>
     <message>
-        <source>%1 (from %2)</source>
-        <translation>%1 (von %2)</translation>
-    </message>
-    <message>
-        <source>Action failed</source>
-        <translation>Aktion fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Action refused</source>
-        <translation>Aktion abgelehnt</translation>
-    </message>
-    <message>
-        <source>Action stopped</source>
-        <translation>Aktion gestoppt</translation>
-    </message>
-    <message>
-        <source>Action completed</source>
-        <translation>Aktion abgeschlossen</translation>
-    </message>
-    <message>
-        <source>Operator action</source>
-        <translation>Benutzeraktion</translation>
-    </message>
-    <message>
-        <source>The total for the current instances. Removed and unreachable nodes are not counted.</source>
-        <translation>Die Summe für die aktuellen Instanzen. Entfernte und nicht erreichbare Knoten zählen nicht mit.</translation>
-    </message>
-    <message>
-        <source>Latest start</source>
-        <translation>Letzter Start</translation>
-    </message>
-    <message>
-        <source>When the newest instance started. The others may have been running for longer.</source>
-        <translation>Startzeit der neuesten Instanz. Die anderen laufen möglicherweise schon länger.</translation>
-    </message>
-    <message>
-        <source>Restarts (current nodes)</source>
-        <translation>Neustarts (aktuelle Knoten)</translation>
-    </message>
-    <message>
         <source>Last day of data</source>
         <translation>Letzter Tag der Daten</translation>
     </message>
@@ -1316,44 +1080,8 @@
         <translation>Letzte %1 Tage der Daten</translation>
     </message>
     <message>
-        <source>%1 (last known)</source>
-        <translation>%1 (zuletzt bekannt)</translation>
-    </message>
-    <message>
         <source>held for %2 by %1</source>
         <translation>seit %2 gehalten von %1</translation>
-    </message>
-    <message>
-        <source>Service start</source>
-        <translation>Dienststart</translation>
-    </message>
-    <message>
-        <source>Service stop</source>
-        <translation>Dienststopp</translation>
-    </message>
-    <message>
-        <source>Redeploy</source>
-        <translation>Neu ausrollen</translation>
-    </message>
-    <message>
-        <source>Product installation</source>
-        <translation>Produktinstallation</translation>
-    </message>
-    <message>
-        <source>Product removal</source>
-        <translation>Produktentfernung</translation>
-    </message>
-    <message>
-        <source>Member addition</source>
-        <translation>Aufnahme eines Mitglieds</translation>
-    </message>
-    <message>
-        <source>Member removal</source>
-        <translation>Entfernung eines Mitglieds</translation>
-    </message>
-    <message>
-        <source>If a pool name is misspelt, correct the file and import it again, or delete the usage of the misspelt pool on the Pools tab.</source>
-        <translation>Falls ein Poolname falsch geschrieben ist, korrigieren Sie die Datei und importieren Sie sie erneut, oder löschen Sie auf der Registerkarte „Pools“ die Nutzung des falsch geschriebenen Pools.</translation>
     </message>
     <message>
         <source>%1, has errors</source>
@@ -1406,10 +1134,6 @@
     <message>
         <source>Preflight checks for %1</source>
         <translation>Vorabprüfungen für %1</translation>
-    </message>
-    <message>
-        <source>Not loaded</source>
-        <translation>Nicht geladen</translation>
     </message>
     <message>
         <source>Open run</source>
@@ -1568,39 +1292,164 @@
         <translation>Von dieser Sitzung fehlen mindestens sechs Lebenszeichen (alle zehn Minuten wird eines erwartet). Sie ist vermutlich verwaist, wird aber weiterhin gezählt.</translation>
     </message>
     <message>
-        <source>Enter the limit on the Pools tab.</source>
-        <translation>Geben Sie das Limit auf der Registerkarte „Pools“ ein.</translation>
-    </message>
-    <message>
         <source>Other nodes</source>
         <translation>Übrige Knoten</translation>
     </message>
     <message>
-        <source>Failed: %1</source>
-        <translation>Fehlgeschlagen: %1</translation>
+        <source>%1, expires %2</source>
+        <translation>%1, gültig bis %2</translation>
     </message>
     <message>
-        <source>In progress: %1</source>
-        <translation>In Arbeit: %1</translation>
+        <source>Add trusted CA</source>
+        <translation>Vertrauenswürdige CA hinzufügen</translation>
     </message>
     <message>
-        <source>Done: %1</source>
-        <translation>Erledigt: %1</translation>
+        <source>This affects certificate checks only, not connections to clusters.</source>
+        <translation>Dies betrifft nur Zertifikatsprüfungen, nicht die Verbindungen zu Clustern.</translation>
     </message>
     <message>
-        <source>To do: %1</source>
-        <translation>Ausstehend: %1</translation>
-    </message>
-</context>
-<context>
-    <name>Reading</name>
-    <message>
-        <source>as of %1 ago</source>
-        <translation>Stand: vor %1</translation>
+        <source>Every server certificate issued by the certificates below will be shown as trusted. Compare the fingerprints with a source you trust.</source>
+        <translation>Jedes Serverzertifikat, das mit den folgenden Zertifikaten ausgestellt wurde, wird als vertrauenswürdig angezeigt. Vergleichen Sie die Fingerabdrücke mit einer zuverlässigen Quelle.</translation>
     </message>
     <message>
-        <source>%1 old</source>
-        <translation>%1 alt</translation>
+        <source>SHA-256</source>
+        <translation>SHA-256</translation>
+    </message>
+    <message>
+        <source>Choose CA certificates</source>
+        <translation>CA-Zertifikate auswählen</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Remove a trusted CA</source>
+        <translation>Vertrauenswürdige CA entfernen</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Expires</source>
+        <translation>Ablauf</translation>
+    </message>
+    <message>
+        <source>Issuer</source>
+        <translation>Aussteller</translation>
+    </message>
+    <message>
+        <source>Served by</source>
+        <translation>Verwendet von</translation>
+    </message>
+    <message>
+        <source>Endpoints</source>
+        <translation>Endpunkte</translation>
+    </message>
+    <message>
+        <source>Add the new certificate, its chain and its private key</source>
+        <translation>Fügen Sie das neue Zertifikat, seine Kette und seinen privaten Schlüssel hinzu</translation>
+    </message>
+    <message>
+        <source>Quorate does a dry run first. Nothing changes until you confirm.</source>
+        <translation>Quorate führt zuerst einen Probelauf aus. Bis zu Ihrer Bestätigung wird nichts geändert.</translation>
+    </message>
+    <message>
+        <source>Checking all endpoints…</source>
+        <translation>Alle Endpunkte werden geprüft…</translation>
+    </message>
+    <message>
+        <source>Saving the files…</source>
+        <translation>Dateien werden gespeichert…</translation>
+    </message>
+    <message>
+        <source>Sending the certificate…</source>
+        <translation>Zertifikat wird gesendet…</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Verwendet von</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>Last response</source>
+        <translation>Letzte Antwort</translation>
+    </message>
+    <message>
+        <source>Planned outage</source>
+        <translation>Geplanter Ausfall</translation>
+    </message>
+    <message>
+        <source>Over time</source>
+        <translation>Zeitverlauf</translation>
+    </message>
+    <message>
+        <source>By hour of the week</source>
+        <translation>Nach Wochentag und Stunde</translation>
+    </message>
+    <message>
+        <source>%1: hourly peak</source>
+        <translation>%1: Spitzenwert pro Stunde</translation>
+    </message>
+    <message>
+        <source>%1: daily peak</source>
+        <translation>%1: Spitzenwert pro Tag</translation>
+    </message>
+    <message>
+        <source>%1: weekly peak</source>
+        <translation>%1: Spitzenwert pro Woche</translation>
+    </message>
+    <message>
+        <source>Select one pool first</source>
+        <translation>Wählen Sie zuerst einen Pool aus</translation>
+    </message>
+    <message>
+        <source>Set to %1</source>
+        <translation>Auf %1 setzen</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>Bearbeiten</translation>
+    </message>
+    <message>
+        <source>Set a limit</source>
+        <translation>Limit festlegen</translation>
+    </message>
+    <message>
+        <source>First reached</source>
+        <translation>Zuerst erreicht</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>d MMM yyyy, HH:mm</source>
+        <translation>d. MMM yyyy, HH:mm</translation>
+    </message>
+    <message>
+        <source>If a pool name is misspelt, correct the file and import it again, or delete the usage of the misspelt pool under More.</source>
+        <translation>Falls ein Poolname falsch geschrieben ist, korrigieren Sie die Datei und importieren Sie sie erneut, oder löschen Sie unter „Mehr“ die Nutzung des falsch geschriebenen Pools.</translation>
+    </message>
+    <message>
+        <source>Hour</source>
+        <translation>Stunde</translation>
+    </message>
+    <message>
+        <source>Day</source>
+        <translation>Tag</translation>
+    </message>
+    <message>
+        <source>Week</source>
+        <translation>Woche</translation>
+    </message>
+    <message>
+        <source>Month</source>
+        <translation>Monat</translation>
     </message>
 </context>
 <context>
@@ -7244,10 +7093,6 @@
         <translation>Bereits auf allen Knoten installiert</translation>
     </message>
     <message>
-        <source>Supersedes %1. Remove %1 afterwards, or users may be disconnected</source>
-        <translation>Löst %1 ab. Entfernen Sie %1 anschließend, sonst können Benutzerverbindungen getrennt werden</translation>
-    </message>
-    <message>
         <source>New product</source>
         <translation>Neues Produkt</translation>
     </message>
@@ -12209,54 +12054,6 @@
         <source>The setting &quot;%1&quot; is longer than %2 characters</source>
         <translation>Die Einstellung „%1“ ist länger als %2 Zeichen</translation>
     </message>
-    <message numerus="yes">
-        <source>%n days</source>
-        <comment>%n day</comment>
-        <translation>
-            <numerusform>%n Tag</numerusform>
-            <numerusform>%n Tage</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 to %2 (%n days)</source>
-        <comment>%1 to %2 (%n day)</comment>
-        <translation>
-            <numerusform>%1 bis %2 (%n Tag)</numerusform>
-            <numerusform>%1 bis %2 (%n Tage)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n intermediates</source>
-        <comment>%n intermediate</comment>
-        <translation>
-            <numerusform>%n Zwischenzertifikat</numerusform>
-            <numerusform>%n Zwischenzertifikate</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>details unknown</source>
-        <translation>Details unbekannt</translation>
-    </message>
-    <message>
-        <source>self-signed, expires %1</source>
-        <translation>selbstsigniert, gültig bis %1</translation>
-    </message>
-    <message>
-        <source>issued by %1, expires %2</source>
-        <translation>ausgestellt von %1, gültig bis %2</translation>
-    </message>
-    <message>
-        <source>Restore the previous certificate (%1)?</source>
-        <translation>Vorheriges Zertifikat (%1) wiederherstellen?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore the previous certificate (%1) on all %n endpoints?</source>
-        <comment>Restore the previous certificate (%1) on %n endpoint?</comment>
-        <translation>
-            <numerusform>Vorheriges Zertifikat (%1) auf %n Endpunkt wiederherstellen?</numerusform>
-            <numerusform>Vorheriges Zertifikat (%1) auf allen %n Endpunkten wiederherstellen?</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The server also has a second certificate: %1</source>
         <translation>Der Server hat außerdem ein zweites Zertifikat: %1</translation>
@@ -12430,14 +12227,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n records were added</source>
-        <comment>%n record was added</comment>
-        <translation>
-            <numerusform>%n Datensatz wurde hinzugefügt</numerusform>
-            <numerusform>%n Datensätze wurden hinzugefügt</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n records were already stored</source>
         <comment>%n record was already stored</comment>
         <translation>
@@ -12487,14 +12276,6 @@
         <translation>
             <numerusform>Wird auf %n Knoten installiert.</numerusform>
             <numerusform>Wird auf %n Knoten installiert.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more differences</source>
-        <comment>%n more difference</comment>
-        <translation>
-            <numerusform>%n weiterer Unterschied</numerusform>
-            <numerusform>%n weitere Unterschiede</numerusform>
         </translation>
     </message>
     <message>
@@ -13352,14 +13133,6 @@
     <message>
         <source>--date must be a date such as 2024-03-15</source>
         <translation>--date muss ein Datum wie 2024-03-15 sein</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n records added</source>
-        <comment>%n record added</comment>
-        <translation>
-            <numerusform>%n Datensatz hinzugefügt</numerusform>
-            <numerusform>%n Datensätze hinzugefügt</numerusform>
-        </translation>
     </message>
     <message>
         <source>rows read: %1, already stored: %2, sessions ended: %3, rejected: %4</source>
@@ -14374,10 +14147,6 @@
     <message>
         <source>--secret needs ID=FILE, and the file must exist</source>
         <translation>--secret benötigt ID=FILE, und die Datei muss existieren</translation>
-    </message>
-    <message>
-        <source>The definition in %1 runs these commands on your hosts:</source>
-        <translation>Die Definition in %1 führt diese Befehle auf Ihren Hosts aus:</translation>
     </message>
     <message>
         <source>The definition of %1 is new or has changed, so nothing was run</source>
@@ -17074,29 +16843,12 @@ Globale Optionen
         <translation>Lizenz-ID</translation>
     </message>
     <message>
-        <source>Size unknown</source>
-        <translation>Größe unbekannt</translation>
-    </message>
-    <message>
         <source>Requests denied</source>
         <translation>Anfragen abgelehnt</translation>
     </message>
     <message>
         <source>Data incomplete</source>
         <translation>Daten unvollständig</translation>
-    </message>
-    <message>
-        <source>Full on %1</source>
-        <extracomment>%1 is a date.</extracomment>
-        <translation>Ausgeschöpft am %1</translation>
-    </message>
-    <message>
-        <source>Exceeded on %1</source>
-        <translation>Überschritten am %1</translation>
-    </message>
-    <message>
-        <source>Nearly full on %1</source>
-        <translation>Fast ausgeschöpft am %1</translation>
     </message>
     <message numerus="yes">
         <source>%1 and %n other days</source>
@@ -17162,18 +16914,6 @@ Globale Optionen
     <message>
         <source>(not set)</source>
         <translation>(nicht gesetzt)</translation>
-    </message>
-    <message>
-        <source>The following certificate will be installed.</source>
-        <translation>Das folgende Zertifikat wird installiert.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The following certificate will be installed on %n endpoints.</source>
-        <comment>The following certificate will be installed on %n endpoint.</comment>
-        <translation>
-            <numerusform>Das folgende Zertifikat wird auf %n Endpunkt installiert.</numerusform>
-            <numerusform>Das folgende Zertifikat wird auf %n Endpunkten installiert.</numerusform>
-        </translation>
     </message>
     <message>
         <source>All voters were ready while monitored.</source>
@@ -17624,10 +17364,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Rows that were imported from this path before are kept, even if you have since changed them</source>
         <translation>Zeilen, die früher von diesem Pfad importiert wurden, bleiben erhalten, auch wenn Sie sie seither geändert haben</translation>
-    </message>
-    <message>
-        <source>To correct such a pool, delete its usage on the Pools tab, then import its files again</source>
-        <translation>Um einen solchen Pool zu korrigieren, löschen Sie seine Nutzung auf der Registerkarte „Pools“ und importieren Sie danach seine Dateien erneut</translation>
     </message>
     <message>
         <source>%1: refused, no changes were made</source>
@@ -21466,10 +21202,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Resume the restore, or restore again. If the other members are serving, reinitialise this one.</source>
         <translation>Setzen Sie die Wiederherstellung fort oder wiederholen Sie sie. Wenn die anderen Mitglieder Anfragen bedienen, initialisieren Sie dieses neu.</translation>
-    </message>
-    <message>
-        <source>While the others have quorum, use Nodes &gt; Members or &quot;quoratectl member reinitialise NODE&quot;. Its data is moved aside, and it gets a copy from the leader. Never restore a snapshot on one member alone.</source>
-        <translation>Solange die anderen das Quorum haben, verwenden Sie Knoten &gt; Mitglieder oder „quoratectl member reinitialise NODE“. Seine Daten werden beiseitegelegt, und es erhält eine Kopie vom Leader. Stellen Sie einen Snapshot nie auf nur einem Mitglied wieder her.</translation>
     </message>
     <message>
         <source>Once every member runs the new minor version, etcd raises the cluster version and the old program no longer starts. Two ways remain: etcd&apos;s own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or reinstalling the old version on every member and then restoring the snapshot from before the upgrade, which loses all later writes.</source>
@@ -26352,10 +26084,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Die Leader-Sperre ist abgelaufen, und kein Replikat hat sie übernommen; Rückstand, der synchrone Modus oder das Tag nofailover können das verhindern. Entfernen Sie zuerst dieses Tag. Kann der Primärserver nicht zurückkehren, stellen Sie sicher, dass er ausgeschaltet ist. Führen Sie dann „patronictl -c {detail} failover“ aus und wählen Sie das Replikat mit dem geringsten Rückstand. Schreibvorgänge, die es nicht erreicht haben, gehen verloren.</translation>
     </message>
     <message>
-        <source>Use Nodes &gt; Members or &quot;quoratectl member reinitialise HOST&quot;. It needs a running primary, and replaces the replica&apos;s data.</source>
-        <translation>Verwenden Sie Knoten &gt; Mitglieder oder „quoratectl member reinitialise HOST“. Das erfordert einen laufenden Primärserver und ersetzt die Daten des Replikats.</translation>
-    </message>
-    <message>
         <source>A former primary is rewound when it rejoins, and writes that only it has are lost. Copy its data folder first if you need them.</source>
         <translation>Ein früherer Primärserver wird beim Wiederbeitritt zurückgesetzt; Schreibvorgänge, die nur er hat, gehen verloren. Kopieren Sie vorher seinen Datenordner, falls Sie sie brauchen.</translation>
     </message>
@@ -26518,10 +26246,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>These settings are required: %1</source>
         <translation>Diese Einstellungen sind erforderlich: %1</translation>
-    </message>
-    <message>
-        <source>Give them when you connect</source>
-        <translation>Geben Sie sie beim Verbinden an</translation>
     </message>
     <message>
         <source>The setting &quot;%1&quot; must be a number of nodes, and at least 1</source>
@@ -26759,14 +26483,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>The data does not show whether usage stayed within the limits</source>
         <translation>Die Daten zeigen nicht, ob die Nutzung innerhalb der Grenzen blieb</translation>
     </message>
-    <message>
-        <source>Warning: usage came close to a limit</source>
-        <translation>Warnung: Die Nutzung kam einer Grenze nahe</translation>
-    </message>
-    <message>
-        <source>Critical: usage reached a limit</source>
-        <translation>Kritisch: Die Nutzung hat eine Grenze erreicht</translation>
-    </message>
     <message numerus="yes">
         <source>%1 peaked at %2 of %n on %3</source>
         <comment>%1 peaked at %2 of %n on %3</comment>
@@ -27001,14 +26717,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         </translation>
     </message>
     <message numerus="yes">
-        <source>Usage peaked at %1 of %n on %2</source>
-        <comment>Usage peaked at %1 of %n on %2</comment>
-        <translation>
-            <numerusform>Die Nutzung war am %2 mit %1 von %n am höchsten</numerusform>
-            <numerusform>Die Nutzung war am %2 mit %1 von %n am höchsten</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n operating system updates</source>
         <comment>%n operating system update</comment>
         <translation>
@@ -27183,10 +26891,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Split brain: users are not served safely</source>
         <translation>Split-Brain: kein sicherer Betrieb für die Benutzer</translation>
-    </message>
-    <message>
-        <source>This step is slower than expected: %1 instead of %2</source>
-        <translation>Dieser Schritt dauert länger als erwartet: %1 statt %2</translation>
     </message>
     <message>
         <source>No connected host has the kind &quot;%1&quot;</source>
@@ -27479,10 +27183,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Pods move to other nodes within their disruption budgets. Clients of an API server that restarts have to reconnect.</source>
         <translation>Pods wechseln im Rahmen ihrer Disruption Budgets auf andere Knoten. Clients eines neu startenden API-Servers müssen sich neu verbinden.</translation>
-    </message>
-    <message>
-        <source>The node is cordoned</source>
-        <translation>Der Knoten ist für neue Pods gesperrt</translation>
     </message>
     <message>
         <source>Restart the kubelets, one node at a time</source>
@@ -27917,10 +27617,6 @@ Weitere Hilfe
     <message>
         <source>%1 has a newer backup, %2, which is not in the backup folder. To restore it instead, copy the download and its .json file there.</source>
         <translation>Auf %1 liegt eine neuere Sicherung, %2, die im Sicherungsordner fehlt. Kopieren Sie den Download mit seiner .json-Datei dorthin, um stattdessen diese wiederherzustellen.</translation>
-    </message>
-    <message>
-        <source>There is a newer backup: %1.</source>
-        <translation>Es gibt eine neuere Sicherung: %1.</translation>
     </message>
     <message>
         <source>The host&apos;s disk is full, so this output may be incomplete</source>
@@ -28426,6 +28122,1118 @@ Weitere Hilfe
         <source>Make sure that the nodes are powered on again</source>
         <translation>Sicherstellen, dass die Knoten wieder eingeschaltet sind</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 and %n more names</source>
+        <comment>%1 and %n more name</comment>
+        <translation>
+            <numerusform>%1 und %n weiterer Name</numerusform>
+            <numerusform>%1 und %n weitere Namen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, until %2</source>
+        <translation>%1, bis %2</translation>
+    </message>
+    <message>
+        <source>Matches</source>
+        <translation>Passt</translation>
+    </message>
+    <message>
+        <source>Does not match</source>
+        <translation>Passt nicht</translation>
+    </message>
+    <message>
+        <source>Other</source>
+        <translation>Sonstiges</translation>
+    </message>
+    <message>
+        <source>No certificate or key</source>
+        <translation>Weder Zertifikat noch Schlüssel</translation>
+    </message>
+    <message>
+        <source>Chain</source>
+        <translation>Kette</translation>
+    </message>
+    <message>
+        <source>Self-signed</source>
+        <translation>Selbstsigniert</translation>
+    </message>
+    <message>
+        <source>Untrusted root</source>
+        <translation>Root-CA nicht vertrauenswürdig</translation>
+    </message>
+    <message>
+        <source>Issuer missing</source>
+        <translation>Aussteller fehlt</translation>
+    </message>
+    <message>
+        <source>Name mismatch</source>
+        <translation>Name passt nicht</translation>
+    </message>
+    <message>
+        <source>Not trusted</source>
+        <translation>Nicht vertrauenswürdig</translation>
+    </message>
+    <message>
+        <source>Revoked</source>
+        <translation>Widerrufen</translation>
+    </message>
+    <message>
+        <source>Not yet valid</source>
+        <translation>Noch nicht gültig</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Not loaded</source>
+        <translation>Nicht geladen</translation>
+    </message>
+    <message>
+        <source>Differs</source>
+        <translation>Weicht ab</translation>
+    </message>
+    <message>
+        <source>Its CA expires first</source>
+        <translation>Die CA läuft zuerst ab</translation>
+    </message>
+    <message>
+        <source>See the warning</source>
+        <translation>Siehe Warnung</translation>
+    </message>
+    <message>
+        <source>The certificate %1</source>
+        <translation>Das Zertifikat %1</translation>
+    </message>
+    <message>
+        <source>The CA %1</source>
+        <translation>Die CA %1</translation>
+    </message>
+    <message>
+        <source>%1 has expired</source>
+        <translation>%1 ist abgelaufen</translation>
+    </message>
+    <message>
+        <source>%1 expires %2</source>
+        <translation>%1 läuft %2 ab</translation>
+    </message>
+    <message>
+        <source>The certificate %1 has been revoked</source>
+        <translation>Das Zertifikat %1 wurde widerrufen</translation>
+    </message>
+    <message>
+        <source>The certificate %1 is not yet valid</source>
+        <translation>Das Zertifikat %1 ist noch nicht gültig</translation>
+    </message>
+    <message>
+        <source>The certificate %1 does not cover %2</source>
+        <translation>Das Zertifikat %1 deckt %2 nicht ab</translation>
+    </message>
+    <message>
+        <source>This computer does not trust the certificate %1</source>
+        <translation>Dieser Computer vertraut dem Zertifikat %1 nicht</translation>
+    </message>
+    <message>
+        <source>The service has not loaded %1</source>
+        <translation>Der Dienst hat %1 nicht geladen</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 differs from the others</source>
+        <translation>Das Zertifikat von %1 weicht von den anderen ab</translation>
+    </message>
+    <message>
+        <source>Checking the certificates…</source>
+        <translation>Die Zertifikate werden geprüft…</translation>
+    </message>
+    <message>
+        <source>No TLS certificates were found</source>
+        <translation>Es wurden keine TLS-Zertifikate gefunden</translation>
+    </message>
+    <message>
+        <source>The certificates could not be checked</source>
+        <translation>Die Zertifikate konnten nicht geprüft werden</translation>
+    </message>
+    <message>
+        <source>Some certificates could not be checked</source>
+        <translation>Einige Zertifikate konnten nicht geprüft werden</translation>
+    </message>
+    <message numerus="yes">
+        <source>All certificates are valid for at least %n days</source>
+        <comment>All certificates are valid for at least %n day</comment>
+        <translation>
+            <numerusform>Alle Zertifikate sind noch mindestens %n Tag gültig</numerusform>
+            <numerusform>Alle Zertifikate sind noch mindestens %n Tage gültig</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>tomorrow</source>
+        <translation>morgen</translation>
+    </message>
+    <message>
+        <source>today</source>
+        <translation>heute</translation>
+    </message>
+    <message>
+        <source>Last known</source>
+        <translation>Zuletzt bekannt</translation>
+    </message>
+    <message>
+        <source>%1 (last known)</source>
+        <translation>%1 (zuletzt bekannt)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n endpoints</source>
+        <comment>%n endpoint</comment>
+        <translation>
+            <numerusform>%n Endpunkt</numerusform>
+            <numerusform>%n Endpunkte</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (not at hand)</source>
+        <translation>%1 (liegt nicht vor)</translation>
+    </message>
+    <message>
+        <source>All servers trust each other.</source>
+        <translation>Alle Server vertrauen einander.</translation>
+    </message>
+    <message>
+        <source>No TLS certificates were found on %1</source>
+        <translation>Auf %1 wurden keine TLS-Zertifikate gefunden</translation>
+    </message>
+    <message>
+        <source>Imported</source>
+        <translation>Importiert</translation>
+    </message>
+    <message>
+        <source>The pools of practice clusters are left out, because practice data is never mixed with real usage</source>
+        <translation>Die Pools von Übungsclustern fehlen, weil Übungsdaten nie mit echter Nutzung vermischt werden</translation>
+    </message>
+    <message numerus="yes">
+        <source>The log shows that %1 reached its limit %n times, with %2 in use</source>
+        <comment>The log shows that %1 reached its limit %n time, with %2 in use</comment>
+        <translation>
+            <numerusform>Laut Protokoll hat %1 das Limit %n-mal erreicht, bei %2 in Benutzung</numerusform>
+            <numerusform>Laut Protokoll hat %1 das Limit %n-mal erreicht, bei %2 in Benutzung</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 pools ran out: %2</source>
+        <translation>%1 Pools waren ausgeschöpft: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 exceeded its limit on %2 of %n days</source>
+        <comment>%1 exceeded its limit on %2 of %n day</comment>
+        <translation>
+            <numerusform>%1 hat das Limit an %2 von %n Tag überschritten</numerusform>
+            <numerusform>%1 hat das Limit an %2 von %n Tagen überschritten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 ran out on %2 of %n days</source>
+        <comment>%1 ran out on %2 of %n day</comment>
+        <translation>
+            <numerusform>%1 war an %2 von %n Tag ausgeschöpft</numerusform>
+            <numerusform>%1 war an %2 von %n Tagen ausgeschöpft</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 came close to its limit, with %2 of %3 in use</source>
+        <translation>%1 war nahe am Limit, mit %2 von %3 in Benutzung</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exceeded on %n days</source>
+        <comment>Exceeded on %n day</comment>
+        <translation>
+            <numerusform>An %n Tag überschritten</numerusform>
+            <numerusform>An %n Tagen überschritten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Ran out on %n days</source>
+        <comment>Ran out on %n day</comment>
+        <translation>
+            <numerusform>An %n Tag ausgeschöpft</numerusform>
+            <numerusform>An %n Tagen ausgeschöpft</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No usage recorded</source>
+        <translation>Keine Nutzung erfasst</translation>
+    </message>
+    <message>
+        <source>No limit known</source>
+        <translation>Kein Limit bekannt</translation>
+    </message>
+    <message>
+        <source>%1 to spare</source>
+        <translation>%1 übrig</translation>
+    </message>
+    <message>
+        <source>Only %1 to spare</source>
+        <translation>Nur %1 übrig</translation>
+    </message>
+    <message>
+        <source>Out at the same time: %1</source>
+        <translation>Gleichzeitig außer Betrieb: %1</translation>
+    </message>
+    <message>
+        <source>%1, unknown on %2</source>
+        <translation>%1, unbekannt auf %2</translation>
+    </message>
+    <message>
+        <source>%1 is missing on %2</source>
+        <translation>%1 fehlt auf %2</translation>
+    </message>
+    <message>
+        <source>Missing on %1</source>
+        <translation>Fehlt auf %1</translation>
+    </message>
+    <message>
+        <source>%1 has an older version on %2</source>
+        <translation>%1 hat auf %2 eine ältere Version</translation>
+    </message>
+    <message>
+        <source>Older on %1</source>
+        <translation>Älter auf %1</translation>
+    </message>
+    <message>
+        <source>An obsolete file of %1 may disconnect users on %2</source>
+        <translation>Eine veraltete Datei von %1 kann auf %2 Benutzerverbindungen trennen</translation>
+    </message>
+    <message>
+        <source>%1, obsolete file</source>
+        <translation>%1, veraltete Datei</translation>
+    </message>
+    <message>
+        <source>No node has an activation file</source>
+        <translation>Kein Knoten hat eine Aktivierungsdatei</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n products are the same on every node</source>
+        <comment>%n product is the same on every node</comment>
+        <translation>
+            <numerusform>%n Produkt ist auf allen Knoten gleich</numerusform>
+            <numerusform>%n Produkte sind auf allen Knoten gleich</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes trust different certificates</source>
+        <translation>Die Knoten vertrauen unterschiedlichen Zertifikaten</translation>
+    </message>
+    <message>
+        <source>The nodes run different versions</source>
+        <translation>Auf den Knoten laufen unterschiedliche Versionen</translation>
+    </message>
+    <message>
+        <source>The products on %1 are unknown</source>
+        <translation>Die Produkte auf %1 sind unbekannt</translation>
+    </message>
+    <message>
+        <source>Supersedes %1, which may disconnect users until it is removed</source>
+        <translation>Löst %1 ab, das bis zu seiner Entfernung Benutzerverbindungen trennen kann</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n updates are pending, but cannot be installed from here</source>
+        <comment>%n update is pending, but cannot be installed from here</comment>
+        <translation>
+            <numerusform>%n Update steht aus, kann aber nicht von hier aus installiert werden</numerusform>
+            <numerusform>%n Updates stehen aus, können aber nicht von hier aus installiert werden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 security fixes are blocked by their dependencies</source>
+        <translation>%1 Sicherheitsupdates werden durch ihre Abhängigkeiten blockiert</translation>
+    </message>
+    <message numerus="yes">
+        <source>The security fixes for %1 are blocked by their dependencies</source>
+        <comment>The security fix for %1 is blocked by its dependencies</comment>
+        <translation>
+            <numerusform>Das Sicherheitsupdate für %1 wird durch seine Abhängigkeiten blockiert</numerusform>
+            <numerusform>Die Sicherheitsupdates für %1 werden durch ihre Abhängigkeiten blockiert</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is not running</source>
+        <translation>%1 läuft nicht</translation>
+    </message>
+    <message>
+        <source>%1 runs only %2 of %3 instances</source>
+        <translation>Von %1 laufen nur %2 von %3 Instanzen</translation>
+    </message>
+    <message>
+        <source>%1 has not finished its rollout</source>
+        <translation>%1 ist noch nicht vollständig ausgerollt</translation>
+    </message>
+    <message>
+        <source>%1 uses its old properties until it is redeployed</source>
+        <translation>%1 verwendet bis zum erneuten Ausrollen die alten Eigenschaften</translation>
+    </message>
+    <message>
+        <source>Not running</source>
+        <translation>Läuft nicht</translation>
+    </message>
+    <message>
+        <source>%1 of %2, redeploy needed</source>
+        <translation>%1 von %2, neu ausrollen</translation>
+    </message>
+    <message>
+        <source>The cluster reports nothing as running</source>
+        <translation>Laut Cluster läuft nichts</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n workloads run on %1</source>
+        <comment>%n workload runs on %1</comment>
+        <translation>
+            <numerusform>%n Workload läuft auf %1</numerusform>
+            <numerusform>%n Workloads laufen auf %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n services run on %1</source>
+        <comment>%n service runs on %1</comment>
+        <translation>
+            <numerusform>%n Dienst läuft auf %1</numerusform>
+            <numerusform>%n Dienste laufen auf %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Quorate does not read the services or products of this system</source>
+        <translation>Quorate liest die Dienste und Produkte dieses Systems nicht aus</translation>
+    </message>
+    <message>
+        <source>It checks your input for each task, and guides you where it cannot do the work itself.</source>
+        <translation>Es prüft bei jeder Aufgabe Ihre Eingaben und leitet Sie an, wo es die Arbeit nicht selbst erledigen kann.</translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n more findings</source>
+        <comment>There is %n more finding</comment>
+        <translation>
+            <numerusform>Es gibt %n weiteren Befund</numerusform>
+            <numerusform>Es gibt %n weitere Befunde</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The table shows what was known %1 ago</source>
+        <translation>Die Tabelle zeigt den Stand von vor %1</translation>
+    </message>
+    <message>
+        <source>Quorate is reading %1</source>
+        <translation>Quorate liest %1</translation>
+    </message>
+    <message>
+        <source>Quorate cannot read %1</source>
+        <translation>Quorate kann %1 nicht lesen</translation>
+    </message>
+    <message>
+        <source>Perpetual</source>
+        <translation>Unbefristet</translation>
+    </message>
+    <message>
+        <source>No expiry reported</source>
+        <translation>Kein Ablauf gemeldet</translation>
+    </message>
+    <message>
+        <source>Until %1</source>
+        <translation>Bis %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n licences are valid</source>
+        <comment>%n licence is valid</comment>
+        <translation>
+            <numerusform>%n Lizenz ist gültig</numerusform>
+            <numerusform>%n Lizenzen sind gültig</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The servers do not replicate</source>
+        <translation>Die Server replizieren nicht</translation>
+    </message>
+    <message>
+        <source>Replication from %1 has passed its tests</source>
+        <translation>Die Replikation von %1 hat ihre Tests bestanden</translation>
+    </message>
+    <message>
+        <source>While %1 copies the data</source>
+        <translation>Während %1 die Daten kopiert</translation>
+    </message>
+    <message>
+        <source>When %1 is back</source>
+        <translation>Wenn %1 zurück ist</translation>
+    </message>
+    <message>
+        <source>Service stopped</source>
+        <translation>Dienst gestoppt</translation>
+    </message>
+    <message>
+        <source>Service suspended</source>
+        <translation>Dienst angehalten</translation>
+    </message>
+    <message>
+        <source>Running without quorum</source>
+        <translation>Läuft ohne Quorum</translation>
+    </message>
+    <message>
+        <source>Running, but not ready</source>
+        <translation>Läuft, ist aber nicht bereit</translation>
+    </message>
+    <message>
+        <source>Run paused: %1</source>
+        <translation>Lauf pausiert: %1</translation>
+    </message>
+    <message>
+        <source>Replace %1 on %2</source>
+        <translation>%1 auf %2 ersetzen</translation>
+    </message>
+    <message>
+        <source>Replace the certificate of %1</source>
+        <translation>Zertifikat von %1 ersetzen</translation>
+    </message>
+    <message>
+        <source>Certificate dry run, %1</source>
+        <translation>Zertifikat-Probelauf, %1</translation>
+    </message>
+    <message>
+        <source>%1, issued by %2, expires %3, SHA-256 %4</source>
+        <translation>%1, ausgestellt von %2, gültig bis %3, SHA-256 %4</translation>
+    </message>
+    <message>
+        <source>Covers %1</source>
+        <translation>Deckt %1 ab</translation>
+    </message>
+    <message>
+        <source>Does not cover %1</source>
+        <translation>Deckt %1 nicht ab</translation>
+    </message>
+    <message>
+        <source>%1 does not belong to this certificate</source>
+        <translation>%1 gehört nicht zu diesem Zertifikat</translation>
+    </message>
+    <message>
+        <source>The key in %1 does not belong to this certificate</source>
+        <translation>Der Schlüssel in %1 gehört nicht zu diesem Zertifikat</translation>
+    </message>
+    <message>
+        <source>It is the key of the certificate in use</source>
+        <translation>Es ist der Schlüssel des derzeit verwendeten Zertifikats</translation>
+    </message>
+    <message>
+        <source>Add the key that was created with the signing request</source>
+        <translation>Fügen Sie den Schlüssel hinzu, der mit der Zertifikatsanforderung erstellt wurde</translation>
+    </message>
+    <message>
+        <source>The private key is missing</source>
+        <translation>Der private Schlüssel fehlt</translation>
+    </message>
+    <message>
+        <source>On this product, the certificate must be installed manually. Quorate saves the files, shows the steps and monitors the endpoints until they serve the new certificate.</source>
+        <translation>Bei diesem Produkt muss das Zertifikat manuell installiert werden. Quorate speichert die Dateien, zeigt die Schritte an und überwacht die Endpunkte, bis sie das neue Zertifikat ausliefern.</translation>
+    </message>
+    <message>
+        <source>Installation takes a few minutes. The current certificate and key are saved for rollback.</source>
+        <translation>Die Installation dauert einige Minuten. Das aktuelle Zertifikat und sein Schlüssel werden für das Rollback gesichert.</translation>
+    </message>
+    <message>
+        <source>The order is %1</source>
+        <translation>Die Reihenfolge ist %1</translation>
+    </message>
+    <message>
+        <source>Ready to roll back</source>
+        <translation>Bereit für das Rollback</translation>
+    </message>
+    <message>
+        <source>Ready to install</source>
+        <translation>Bereit zur Installation</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, with %n warnings</source>
+        <comment>%1, with %n warning</comment>
+        <translation>
+            <numerusform>%1, mit %n Warnung</numerusform>
+            <numerusform>%1, mit %n Warnungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It covers the same names, and leads to the same CA</source>
+        <translation>Es deckt dieselben Namen ab und führt zur selben CA</translation>
+    </message>
+    <message>
+        <source>The previous certificate is back</source>
+        <translation>Das vorherige Zertifikat ist wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>The new certificate is installed</source>
+        <translation>Das neue Zertifikat ist installiert</translation>
+    </message>
+    <message numerus="yes">
+        <source>All %n endpoints serve %1</source>
+        <comment>%n endpoint serves %1</comment>
+        <translation>
+            <numerusform>%n Endpunkt verwendet %1</numerusform>
+            <numerusform>Alle %n Endpunkte verwenden %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This computer does not trust its CA yet</source>
+        <translation>Dieser Computer vertraut seiner CA noch nicht</translation>
+    </message>
+    <message>
+        <source>Covered, but the product expects it as the common name (CN)</source>
+        <translation>Abgedeckt, aber das Produkt erwartet den Namen als Common Name (CN)</translation>
+    </message>
+    <message>
+        <source>%1, issued by %2, expires %3</source>
+        <translation>%1, ausgestellt von %2, gültig bis %3</translation>
+    </message>
+    <message>
+        <source>The result could not be checked</source>
+        <translation>Das Ergebnis konnte nicht geprüft werden</translation>
+    </message>
+    <message>
+        <source>Waiting until all endpoints serve %1.</source>
+        <translation>Es wird gewartet, bis alle Endpunkte %1 verwenden.</translation>
+    </message>
+    <message>
+        <source>The rollback is incomplete</source>
+        <translation>Das Rollback ist unvollständig</translation>
+    </message>
+    <message>
+        <source>The replacement is incomplete</source>
+        <translation>Der Austausch ist unvollständig</translation>
+    </message>
+    <message>
+        <source>Check the others, which may still follow</source>
+        <translation>Prüfen Sie die übrigen, die noch folgen können</translation>
+    </message>
+    <message>
+        <source>The run is waiting for you</source>
+        <translation>Der Lauf wartet auf Sie</translation>
+    </message>
+    <message>
+        <source>Installing, step %1 of %2</source>
+        <translation>Installation, Schritt %1 von %2</translation>
+    </message>
+    <message>
+        <source>Save files</source>
+        <translation>Dateien speichern</translation>
+    </message>
+    <message>
+        <source>Restore previous certificate</source>
+        <translation>Vorheriges Zertifikat wiederherstellen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Install on %n nodes</source>
+        <comment>Install on %n node</comment>
+        <translation>
+            <numerusform>Auf %n Knoten installieren</numerusform>
+            <numerusform>Auf %n Knoten installieren</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Install certificate</source>
+        <translation>Zertifikat installieren</translation>
+    </message>
+    <message numerus="yes">
+        <source>Install on %n endpoints</source>
+        <comment>Install on %n endpoint</comment>
+        <translation>
+            <numerusform>Auf %n Endpunkt installieren</numerusform>
+            <numerusform>Auf %n Endpunkten installieren</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No private key matches</source>
+        <translation>Kein privater Schlüssel passt</translation>
+    </message>
+    <message>
+        <source>The private key matches (%1)</source>
+        <translation>Der private Schlüssel passt (%1)</translation>
+    </message>
+    <message>
+        <source>The intermediate or root certificate %1 is missing. Add its file.</source>
+        <translation>Das Zwischen- oder Root-Zertifikat %1 fehlt. Fügen Sie die Datei hinzu.</translation>
+    </message>
+    <message>
+        <source>The chain leads to %1</source>
+        <translation>Die Kette führt zu %1</translation>
+    </message>
+    <message>
+        <source>Active</source>
+        <translation>Aktiv</translation>
+    </message>
+    <message>
+        <source>%1 gets a new copy of the data from the cluster, and is out of service until it has caught up</source>
+        <translation>%1 erhält eine neue Kopie der Daten vom Cluster und ist außer Betrieb, bis der Rückstand aufgeholt ist</translation>
+    </message>
+    <message>
+        <source>The new files are installed. Use &quot;Remove obsolete files&quot; on the Products tab</source>
+        <translation>Die neuen Dateien sind installiert. Verwenden Sie „Veraltete Dateien entfernen“ auf der Registerkarte „Produkte“</translation>
+    </message>
+    <message>
+        <source>Once every node has the new version, Quorate removes %1</source>
+        <translation>Sobald jeder Knoten die neue Version hat, entfernt Quorate %1</translation>
+    </message>
+    <message>
+        <source>%1 answers: %2</source>
+        <translation>%1 antwortet: %2</translation>
+    </message>
+    <message>
+        <source>No package</source>
+        <translation>Kein Paket</translation>
+    </message>
+    <message>
+        <source>No port</source>
+        <translation>Kein Port</translation>
+    </message>
+    <message>
+        <source>%1 runs no system that Quorate knows</source>
+        <translation>Auf %1 läuft kein System, das Quorate kennt</translation>
+    </message>
+    <message>
+        <source>Choose one of its services. Quorate can then monitor, restart, patch and upgrade it, one host at a time.</source>
+        <translation>Wählen Sie einen seiner Dienste. Quorate kann ihn dann Host für Host überwachen, neu starten, patchen und aktualisieren.</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n hosts</source>
+        <comment>of %n host</comment>
+        <translation>
+            <numerusform>von %n Host</numerusform>
+            <numerusform>von %n Hosts</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n hosts, so none can be restarted</source>
+        <comment>of %n host, so it cannot be restarted</comment>
+        <translation>
+            <numerusform>von %n Host, daher ist kein Neustart möglich</numerusform>
+            <numerusform>von %n Hosts, daher ist kein Neustart möglich</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not tried yet</source>
+        <translation>Noch nicht getestet</translation>
+    </message>
+    <message>
+        <source>It runs as root on each host, and must succeed only while that host is a working member of its cluster.</source>
+        <translation>Er läuft auf jedem Host als root und darf nur gelingen, solange dieser Host ein funktionierendes Mitglied seines Clusters ist.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Trying it on %n hosts…</source>
+        <comment>Trying it on %n host…</comment>
+        <translation>
+            <numerusform>Test auf %n Host…</numerusform>
+            <numerusform>Test auf %n Hosts…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Succeeds on %n hosts</source>
+        <comment>Succeeds on %n host</comment>
+        <translation>
+            <numerusform>Gelingt auf %n Host</numerusform>
+            <numerusform>Gelingt auf %n Hosts</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Succeeds on no host</source>
+        <translation>Gelingt auf keinem Host</translation>
+    </message>
+    <message>
+        <source>Succeeds on only %1 of %2 hosts</source>
+        <translation>Gelingt nur auf %1 von %2 Hosts</translation>
+    </message>
+    <message>
+        <source>%1, response %2, status %3:</source>
+        <translation>%1, Antwort %2, Status %3:</translation>
+    </message>
+    <message>
+        <source>%1, response %2:</source>
+        <translation>%1, Antwort %2:</translation>
+    </message>
+    <message>
+        <source>%1, jq output:</source>
+        <translation>%1, Ausgabe von jq:</translation>
+    </message>
+    <message>
+        <source>Quorate could not list the host&apos;s services</source>
+        <translation>Quorate konnte die Dienste des Hosts nicht auflisten</translation>
+    </message>
+    <message>
+        <source>There is a newer backup: %1, from %2. It lacks whatever was deleted before then.</source>
+        <translation>Es gibt eine neuere Sicherung: %1, vom %2. Ihr fehlt alles, was davor gelöscht wurde.</translation>
+    </message>
+    <message>
+        <source>This is the planned outage of the run in progress</source>
+        <translation>Dies ist die geplante Ausfallzeit des aktuellen Laufs</translation>
+    </message>
+    <message>
+        <source>Failed: %1</source>
+        <translation>Fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>In progress: %1</source>
+        <translation>In Arbeit: %1</translation>
+    </message>
+    <message>
+        <source>Done: %1</source>
+        <translation>Erledigt: %1</translation>
+    </message>
+    <message>
+        <source>To do: %1</source>
+        <translation>Ausstehend: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n nodes upgraded</source>
+        <comment>%1 of %n node upgraded</comment>
+        <translation>
+            <numerusform>%1 von %n Knoten aktualisiert</numerusform>
+            <numerusform>%1 von %n Knoten aktualisiert</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n nodes restarted</source>
+        <comment>%1 of %n node restarted</comment>
+        <translation>
+            <numerusform>%1 von %n Knoten neu gestartet</numerusform>
+            <numerusform>%1 von %n Knoten neu gestartet</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n nodes done</source>
+        <comment>%1 of %n node done</comment>
+        <translation>
+            <numerusform>%1 von %n Knoten fertig</numerusform>
+            <numerusform>%1 von %n Knoten fertig</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This step has been running for %1</source>
+        <translation>Dieser Schritt läuft seit %1</translation>
+    </message>
+    <message>
+        <source>This step is slower than before: %1 instead of %2</source>
+        <translation>Dieser Schritt ist langsamer als zuvor: %1 statt %2</translation>
+    </message>
+    <message>
+        <source># The commands as they run, with Quorate&apos;s own library</source>
+        <translation># Die Befehle, wie sie laufen, mit Quorates eigener Bibliothek</translation>
+    </message>
+    <message>
+        <source>Its commands run as root.</source>
+        <translation>Ihre Befehle laufen als root.</translation>
+    </message>
+    <message>
+        <source>The definition in %1 has changed in these lines since it was accepted.</source>
+        <translation>Die Definition in %1 hat sich in diesen Zeilen geändert, seit sie akzeptiert wurde.</translation>
+    </message>
+    <message>
+        <source>The definition in %1 runs these commands on your hosts.</source>
+        <translation>Die Definition in %1 führt diese Befehle auf Ihren Hosts aus.</translation>
+    </message>
+    <message>
+        <source>Enter a value for each</source>
+        <translation>Geben Sie jeweils einen Wert an</translation>
+    </message>
+    <message>
+        <source>The certificates have not been checked yet</source>
+        <translation>Die Zertifikate wurden noch nicht geprüft</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files</source>
+        <comment>%n file</comment>
+        <translation>
+            <numerusform>%n Datei</numerusform>
+            <numerusform>%n Dateien</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file has %1</source>
+        <translation>Die Datei enthält %1</translation>
+    </message>
+    <message>
+        <source>Imported %1</source>
+        <translation>Importiert: %1</translation>
+    </message>
+    <message>
+        <source>To correct such a pool, delete its usage under More, then import its files again</source>
+        <translation>Um einen solchen Pool zu korrigieren, löschen Sie seine Nutzung unter „Mehr“ und importieren Sie danach seine Dateien erneut</translation>
+    </message>
+    <message>
+        <source>the products</source>
+        <translation>die Produkte</translation>
+    </message>
+    <message>
+        <source>No node responded</source>
+        <translation>Kein Knoten hat geantwortet</translation>
+    </message>
+    <message>
+        <source>the licences</source>
+        <translation>die Lizenzen</translation>
+    </message>
+    <message>
+        <source>A change is under way</source>
+        <translation>Eine Änderung läuft</translation>
+    </message>
+    <message>
+        <source>not tested</source>
+        <translation>nicht getestet</translation>
+    </message>
+    <message>
+        <source>the state of the replication</source>
+        <translation>den Zustand der Replikation</translation>
+    </message>
+    <message>
+        <source>the services</source>
+        <translation>die Dienste</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n differ from the default</source>
+        <comment>%n differs from the default</comment>
+        <translation>
+            <numerusform>%n weicht vom Standard ab</numerusform>
+            <numerusform>%n weichen vom Standard ab</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no warnings</source>
+        <translation>keine Warnungen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warnings</source>
+        <comment>%n warning</comment>
+        <translation>
+            <numerusform>%n Warnung</numerusform>
+            <numerusform>%n Warnungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The backup is saved as %1</source>
+        <translation>Die Sicherung ist gespeichert als %1</translation>
+    </message>
+    <message>
+        <source>Print everything that a system definition runs, with Quorate&apos;s own library</source>
+        <translation>Alles ausgeben, was eine Systemdefinition ausführt, mit Quorates eigener Bibliothek</translation>
+    </message>
+    <message>
+        <source>SERVICE</source>
+        <translation>DIENST</translation>
+    </message>
+    <message>
+        <source>LISTENS ON</source>
+        <translation>PORTS</translation>
+    </message>
+    <message>
+        <source>To connect one, give a command that succeeds only while a host is healthy, and add the other hosts. A majority of them must then stay up.</source>
+        <translation>Um einen zu verbinden, geben Sie einen Befehl an, der nur auf einem intakten Host gelingt, und ergänzen Sie die übrigen Hosts. Die Mehrheit davon muss dann in Betrieb bleiben.</translation>
+    </message>
+    <message>
+        <source>then remove the files that they supersede</source>
+        <translation>anschließend die abgelösten Dateien entfernen</translation>
+    </message>
+    <message>
+        <source>LAST RESPONSE</source>
+        <translation>LETZTE ANTWORT</translation>
+    </message>
+    <message>
+        <source>To read the whole text, with Quorate&apos;s own library, run: quoratectl system show %1</source>
+        <translation>Den ganzen Text mit Quorates eigener Bibliothek zeigt: quoratectl system show %1</translation>
+    </message>
+    <message>
+        <source>Further packages</source>
+        <translation>Weitere Pakete</translation>
+    </message>
+    <message>
+        <source>Program</source>
+        <translation>Programm</translation>
+    </message>
+    <message>
+        <source>Installed by</source>
+        <translation>Installiert mit</translation>
+    </message>
+    <message>
+        <source>Packages</source>
+        <translation>Pakete</translation>
+    </message>
+    <message>
+        <source>Backup password</source>
+        <translation>Sicherungspasswort</translation>
+    </message>
+    <message>
+        <source>Client URL</source>
+        <translation>Client-URL</translation>
+    </message>
+    <message>
+        <source>HTTP URL</source>
+        <translation>HTTP-URL</translation>
+    </message>
+    <message>
+        <source>CA certificate</source>
+        <translation>CA-Zertifikat</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <translation>Client-Schlüssel</translation>
+    </message>
+    <message>
+        <source>etcd user</source>
+        <translation>etcd-Benutzer</translation>
+    </message>
+    <message>
+        <source>etcd password</source>
+        <translation>etcd-Passwort</translation>
+    </message>
+    <message>
+        <source>While the others have quorum, use Nodes &gt; Members or &quot;quoratectl member reinitialise {node}&quot;. Its data is moved aside, and it gets a copy from the leader. Never restore a snapshot on one member alone.</source>
+        <translation>Solange die anderen das Quorum haben, verwenden Sie Knoten &gt; Mitglieder oder „quoratectl member reinitialise {node}“. Seine Daten werden beiseitegelegt, und es erhält eine Kopie vom Leader. Stellen Sie einen Snapshot nie auf nur einem Mitglied wieder her.</translation>
+    </message>
+    <message>
+        <source>Root password</source>
+        <translation>root-Passwort</translation>
+    </message>
+    <message>
+        <source>Proxy port</source>
+        <translation>Proxy-Port</translation>
+    </message>
+    <message>
+        <source>Virtual addresses</source>
+        <translation>Virtuelle Adressen</translation>
+    </message>
+    <message>
+        <source>Host name to test</source>
+        <translation>Hostname für Tests</translation>
+    </message>
+    <message>
+        <source>Path to test</source>
+        <translation>Pfad für Tests</translation>
+    </message>
+    <message>
+        <source>URL to test</source>
+        <translation>URL für Tests</translation>
+    </message>
+    <message>
+        <source>Configuration file</source>
+        <translation>Konfigurationsdatei</translation>
+    </message>
+    <message>
+        <source>keepalived service</source>
+        <translation>keepalived-Dienst</translation>
+    </message>
+    <message>
+        <source>Protected packages</source>
+        <translation>Geschützte Pakete</translation>
+    </message>
+    <message>
+        <source>Second SSH port</source>
+        <translation>Zweiter SSH-Port</translation>
+    </message>
+    <message>
+        <source>Front ends</source>
+        <translation>Frontends</translation>
+    </message>
+    <message>
+        <source>Back ends</source>
+        <translation>Backends</translation>
+    </message>
+    <message>
+        <source>Client account</source>
+        <translation>Client-Konto</translation>
+    </message>
+    <message>
+        <source>Also back up</source>
+        <translation>Zusätzlich sichern</translation>
+    </message>
+    <message>
+        <source>The node may be cordoned</source>
+        <translation>Der Knoten ist möglicherweise für neue Pods gesperrt</translation>
+    </message>
+    <message>
+        <source>Master</source>
+        <translation>Master</translation>
+    </message>
+    <message>
+        <source>Protocol</source>
+        <translation>Protokoll</translation>
+    </message>
+    <message>
+        <source>Kubeconfig file</source>
+        <translation>Kubeconfig-Datei</translation>
+    </message>
+    <message>
+        <source>Version file</source>
+        <translation>Versionsdatei</translation>
+    </message>
+    <message>
+        <source>REST API URL</source>
+        <translation>URL der REST-API</translation>
+    </message>
+    <message>
+        <source>Skip verification</source>
+        <translation>Prüfung überspringen</translation>
+    </message>
+    <message>
+        <source>Member name</source>
+        <translation>Mitgliedsname</translation>
+    </message>
+    <message>
+        <source>Largest lag</source>
+        <translation>Größter Rückstand</translation>
+    </message>
+    <message>
+        <source>Program folder</source>
+        <translation>Programmordner</translation>
+    </message>
+    <message>
+        <source>Connection pooler</source>
+        <translation>Verbindungspooler</translation>
+    </message>
+    <message>
+        <source>Configuration store</source>
+        <translation>Konfigurationsspeicher</translation>
+    </message>
+    <message>
+        <source>etcd URL</source>
+        <translation>etcd-URL</translation>
+    </message>
+    <message>
+        <source>etcd client key</source>
+        <translation>Client-Schlüssel für etcd</translation>
+    </message>
+    <message>
+        <source>Use Nodes &gt; Members or &quot;quoratectl member reinitialise {node}&quot;. It needs a running primary, and replaces the replica&apos;s data.</source>
+        <translation>Verwenden Sie Knoten &gt; Mitglieder oder „quoratectl member reinitialise {node}“. Das erfordert einen laufenden Primärserver und ersetzt die Daten des Replikats.</translation>
+    </message>
+    <message>
+        <source>Cluster mode</source>
+        <translation>Clustermodus</translation>
+    </message>
+    <message>
+        <source>Member names</source>
+        <translation>Mitgliedsnamen</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Zeitzone</translation>
+    </message>
+    <message>
+        <source>Protect the export</source>
+        <translation>Export schützen</translation>
+    </message>
+    <message>
+        <source>Export password</source>
+        <translation>Exportpasswort</translation>
+    </message>
+    <message>
+        <source>Health command</source>
+        <translation>Prüfbefehl</translation>
+    </message>
+    <message>
+        <source>Must stay up</source>
+        <translation>Mindestens in Betrieb</translation>
+    </message>
+    <message>
+        <source>Compare ports</source>
+        <translation>Ports vergleichen</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -28520,14 +29328,6 @@ Weitere Hilfe
         <translation>Die Sperre verhindert, dass zwei Personen den Cluster gleichzeitig ändern. Alle, die diesen Cluster verwalten, müssen denselben Namespace verwenden.</translation>
     </message>
     <message>
-        <source>Choose…</source>
-        <translation>Auswählen…</translation>
-    </message>
-    <message>
-        <source>Choose a file: %1</source>
-        <translation>Datei auswählen: %1</translation>
-    </message>
-    <message>
         <source>PEM files (*.pem *.crt *.key *.cer)</source>
         <translation>PEM-Dateien (*.pem *.crt *.key *.cer)</translation>
     </message>
@@ -28548,58 +29348,58 @@ Weitere Hilfe
     </message>
 </context>
 <context>
-    <name>quorate::ui::ActivationsPage</name>
+    <name>quorate::ui::ActivationTable</name>
     <message>
-        <source>Filter products</source>
-        <translation>Produkte filtern</translation>
+        <source>Products</source>
+        <translation>Produkte</translation>
     </message>
     <message>
-        <source>Remove…</source>
-        <translation>Entfernen…</translation>
+        <source>Product</source>
+        <translation>Produkt</translation>
     </message>
     <message>
-        <source>Install…</source>
-        <translation>Installieren…</translation>
+        <source>Type</source>
+        <translation>Typ</translation>
     </message>
     <message>
-        <source>Install a practice file…</source>
-        <translation>Übungsdatei installieren…</translation>
+        <source>Version</source>
+        <translation>Version</translation>
     </message>
     <message>
-        <source>Products on each node</source>
-        <translation>Produkte auf jedem Knoten</translation>
-    </message>
-    <message>
-        <source>Nodes are out of sync</source>
-        <translation>Knoten sind nicht synchron</translation>
-    </message>
-    <message>
-        <source>Sync nodes…</source>
-        <translation>Knoten synchronisieren…</translation>
-    </message>
-    <message>
-        <source>Obsolete activation files</source>
-        <translation>Veraltete Aktivierungsdateien</translation>
+        <source>Licence</source>
+        <translation>Lizenz</translation>
     </message>
     <message>
         <source>Remove obsolete files…</source>
         <translation>Veraltete Dateien entfernen…</translation>
     </message>
     <message>
-        <source>The products have not been loaded yet</source>
-        <translation>Die Produkte wurden noch nicht geladen</translation>
+        <source>Sync nodes…</source>
+        <translation>Knoten synchronisieren…</translation>
     </message>
     <message>
-        <source>This cluster is read-only. Turn off Read-only in the Cluster menu</source>
-        <translation>Dieser Cluster ist schreibgeschützt. Heben Sie den Schreibschutz im Menü „Cluster“ auf</translation>
+        <source>Install an activation file…</source>
+        <translation>Aktivierungsdatei installieren…</translation>
     </message>
     <message>
-        <source>Select a product first</source>
-        <translation>Wählen Sie zuerst ein Produkt aus</translation>
+        <source>Install a practice file…</source>
+        <translation>Übungsdatei installieren…</translation>
     </message>
     <message>
-        <source>Upgrade or stage packages to fix this</source>
-        <translation>Führen Sie dazu ein Upgrade durch oder stellen Sie die Pakete bereit</translation>
+        <source>Compare the nodes</source>
+        <translation>Knoten vergleichen</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>Entfernen…</translation>
+    </message>
+    <message>
+        <source>All nodes are in sync.</source>
+        <translation>Alle Knoten sind synchron.</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
     </message>
     <message>
         <source>Install activation files</source>
@@ -28648,26 +29448,6 @@ Weitere Hilfe
     <message>
         <source>Remove</source>
         <translation>Entfernen</translation>
-    </message>
-    <message>
-        <source>The products have not been loaded yet.</source>
-        <translation>Die Produkte wurden noch nicht geladen.</translation>
-    </message>
-    <message>
-        <source>No node responded. These are the last known products.</source>
-        <translation>Kein Knoten hat geantwortet. Dies sind die zuletzt bekannten Produkte.</translation>
-    </message>
-    <message>
-        <source>No node responded, so the products are unknown.</source>
-        <translation>Kein Knoten hat geantwortet. Die Produkte sind daher unbekannt.</translation>
-    </message>
-    <message>
-        <source>The products on %1 could not be read, so this list may be incomplete.</source>
-        <translation>Die Produkte auf %1 konnten nicht gelesen werden. Die Liste ist daher möglicherweise unvollständig.</translation>
-    </message>
-    <message>
-        <source>The products could not be refreshed</source>
-        <translation>Die Produkte konnten nicht aktualisiert werden</translation>
     </message>
 </context>
 <context>
@@ -28936,50 +29716,6 @@ Weitere Hilfe
 <context>
     <name>quorate::ui::BoardPage</name>
     <message>
-        <source>%1, expires %2</source>
-        <translation>%1, gültig bis %2</translation>
-    </message>
-    <message>
-        <source>%1 (root, not sent by the server)</source>
-        <translation>%1 (Root-CA, nicht vom Server gesendet)</translation>
-    </message>
-    <message>
-        <source>Not checked</source>
-        <translation>Nicht geprüft</translation>
-    </message>
-    <message>
-        <source>Protocol</source>
-        <translation>Protokoll</translation>
-    </message>
-    <message>
-        <source>%1, client certificate requested</source>
-        <translation>%1, Clientzertifikat angefordert</translation>
-    </message>
-    <message>
-        <source>Error</source>
-        <translation>Fehler</translation>
-    </message>
-    <message>
-        <source>Warning</source>
-        <translation>Warnung</translation>
-    </message>
-    <message>
-        <source>Names</source>
-        <translation>Namen</translation>
-    </message>
-    <message>
-        <source>Chain</source>
-        <translation>Kette</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>Schlüssel</translation>
-    </message>
-    <message>
-        <source>SHA-256</source>
-        <translation>SHA-256</translation>
-    </message>
-    <message>
         <source>Add CA…</source>
         <translation>CA hinzufügen…</translation>
     </message>
@@ -28988,52 +29724,8 @@ Weitere Hilfe
         <translation>Rollback…</translation>
     </message>
     <message>
-        <source>Replace certificate…</source>
-        <translation>Zertifikat ersetzen…</translation>
-    </message>
-    <message>
         <source>Filter certificates</source>
         <translation>Zertifikate filtern</translation>
-    </message>
-    <message>
-        <source>Refresh</source>
-        <translation>Aktualisieren</translation>
-    </message>
-    <message>
-        <source>More</source>
-        <translation>Mehr</translation>
-    </message>
-    <message>
-        <source>Additional endpoints, exports, signing requests</source>
-        <translation>Weitere Endpunkte, Exporte, Zertifikatsanforderungen</translation>
-    </message>
-    <message>
-        <source>Additional &amp;endpoints…</source>
-        <translation>Weitere &amp;Endpunkte…</translation>
-    </message>
-    <message>
-        <source>Export &amp;calendar…</source>
-        <translation>&amp;Kalender exportieren…</translation>
-    </message>
-    <message>
-        <source>E&amp;xport CSV…</source>
-        <translation>&amp;CSV exportieren…</translation>
-    </message>
-    <message>
-        <source>&amp;Verify certificate…</source>
-        <translation>Zertifikat &amp;prüfen…</translation>
-    </message>
-    <message>
-        <source>Create signing &amp;request…</source>
-        <translation>Zertifikats&amp;anforderung erstellen…</translation>
-    </message>
-    <message>
-        <source>Check &amp;trust between servers…</source>
-        <translation>&amp;Vertrauen zwischen Servern prüfen…</translation>
-    </message>
-    <message>
-        <source>Re&amp;move trusted CA</source>
-        <translation>Vertrauenswürdige CA ent&amp;fernen</translation>
     </message>
     <message>
         <source>Certificates</source>
@@ -29060,22 +29752,6 @@ Weitere Hilfe
         <translation>Vor %1 geprüft</translation>
     </message>
     <message>
-        <source>Certificates have not been checked yet.</source>
-        <translation>Die Zertifikate wurden noch nicht geprüft.</translation>
-    </message>
-    <message>
-        <source>Select an endpoint that belongs to a cluster</source>
-        <translation>Wählen Sie einen Endpunkt aus, der zu einem Cluster gehört</translation>
-    </message>
-    <message>
-        <source>Replace the certificate of %1</source>
-        <translation>Zertifikat von %1 ersetzen</translation>
-    </message>
-    <message>
-        <source>Restore the previous certificate of %1</source>
-        <translation>Vorheriges Zertifikat von %1 wiederherstellen</translation>
-    </message>
-    <message>
         <source>Additional endpoints</source>
         <translation>Weitere Endpunkte</translation>
     </message>
@@ -29086,30 +29762,6 @@ Weitere Hilfe
     <message>
         <source>Save endpoints</source>
         <translation>Endpunkte speichern</translation>
-    </message>
-    <message>
-        <source>Choose CA certificates</source>
-        <translation>CA-Zertifikate auswählen</translation>
-    </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>Alle Dateien (*)</translation>
-    </message>
-    <message>
-        <source>Add trusted CA</source>
-        <translation>Vertrauenswürdige CA hinzufügen</translation>
-    </message>
-    <message>
-        <source>This affects certificate checks only, not connections to clusters.</source>
-        <translation>Dies betrifft nur Zertifikatsprüfungen, nicht die Verbindungen zu Clustern.</translation>
-    </message>
-    <message>
-        <source>Every server certificate issued by the certificates below will be shown as trusted. Compare the fingerprints with a source you trust.</source>
-        <translation>Jedes Serverzertifikat, das mit den folgenden Zertifikaten ausgestellt wurde, wird als vertrauenswürdig angezeigt. Vergleichen Sie die Fingerabdrücke mit einer zuverlässigen Quelle.</translation>
-    </message>
-    <message>
-        <source>Certificate</source>
-        <translation>Zertifikat</translation>
     </message>
     <message>
         <source>Export expiry dates</source>
@@ -29128,16 +29780,143 @@ Weitere Hilfe
         <translation>CSV-Dateien (*.csv)</translation>
     </message>
     <message>
-        <source>Only this cluster</source>
-        <translation>Nur dieser Cluster</translation>
-    </message>
-    <message>
         <source>A certificate rollback is in progress on %1.</source>
         <translation>Auf %1 wird gerade das Zertifikat zurückgerollt.</translation>
     </message>
     <message>
         <source>A certificate replacement is in progress on %1.</source>
         <translation>Auf %1 wird gerade das Zertifikat ersetzt.</translation>
+    </message>
+    <message>
+        <source>No cluster</source>
+        <translation>Kein Cluster</translation>
+    </message>
+    <message>
+        <source>As far as Quorate can tell, this cluster does not use TLS.</source>
+        <translation>Soweit Quorate erkennen kann, verwendet dieser Cluster kein TLS.</translation>
+    </message>
+    <message>
+        <source>To watch the certificate of a proxy or any other server, add its endpoint.</source>
+        <translation>Um das Zertifikat eines Proxys oder eines anderen Servers zu überwachen, fügen Sie seinen Endpunkt hinzu.</translation>
+    </message>
+    <message>
+        <source>Additional endpoints…</source>
+        <translation>Zusätzliche Endpunkte…</translation>
+    </message>
+    <message>
+        <source>Select a certificate that belongs to a cluster</source>
+        <translation>Wählen Sie ein Zertifikat, das zu einem Cluster gehört</translation>
+    </message>
+    <message>
+        <source>Show the installation…</source>
+        <translation>Installation anzeigen…</translation>
+    </message>
+    <message>
+        <source>Replace…</source>
+        <translation>Ersetzen…</translation>
+    </message>
+    <message>
+        <source>Create a request…</source>
+        <translation>Anforderung erstellen…</translation>
+    </message>
+    <message>
+        <source>Check now</source>
+        <translation>Jetzt prüfen</translation>
+    </message>
+    <message>
+        <source>Verify a certificate…</source>
+        <translation>Zertifikat prüfen…</translation>
+    </message>
+    <message>
+        <source>Check trust between servers…</source>
+        <translation>Vertrauen zwischen Servern prüfen…</translation>
+    </message>
+    <message>
+        <source>Remove CA…</source>
+        <translation>CA entfernen…</translation>
+    </message>
+    <message>
+        <source>Export calendar…</source>
+        <translation>Kalender exportieren…</translation>
+    </message>
+    <message>
+        <source>Export CSV…</source>
+        <translation>CSV exportieren…</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::CertificateDetails</name>
+    <message>
+        <source>Names</source>
+        <translation>Namen</translation>
+    </message>
+    <message>
+        <source>Valid</source>
+        <translation>Gültig</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 bis %2</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Chain</source>
+        <translation>Kette</translation>
+    </message>
+    <message>
+        <source>%1, expires %2</source>
+        <translation>%1, gültig bis %2</translation>
+    </message>
+    <message>
+        <source>SHA-256</source>
+        <translation>SHA-256</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Inhaber</translation>
+    </message>
+    <message>
+        <source>Serial</source>
+        <translation>Seriennummer</translation>
+    </message>
+    <message>
+        <source>Signature</source>
+        <translation>Signatur</translation>
+    </message>
+    <message>
+        <source>CAs</source>
+        <translation>CAs</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rolle</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>%1, client certificate requested</source>
+        <translation>%1, Clientzertifikat angefordert</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Warnung</translation>
+    </message>
+    <message>
+        <source>Endpoints</source>
+        <translation>Endpunkte</translation>
+    </message>
+    <message>
+        <source>Fingerprint and details</source>
+        <translation>Fingerabdruck und Details</translation>
     </message>
 </context>
 <context>
@@ -29190,8 +29969,15 @@ Weitere Hilfe
         <translation>Zertifikatsanforderung für %1 erstellt</translation>
     </message>
     <message>
-        <source>Send the file to your CA. When you receive the certificate, click &quot;Replace certificate…&quot; and choose it. Quorate will look up the matching key.</source>
-        <translation>Senden Sie die Datei an Ihre CA. Sobald Sie das Zertifikat erhalten, klicken Sie auf „Zertifikat ersetzen…“ und wählen es aus. Quorate sucht den passenden Schlüssel.</translation>
+        <source>Send the file to your CA. When you receive the certificate, click &quot;Replace…&quot; and choose it. Quorate will look up the matching key.</source>
+        <translation>Senden Sie die Datei an Ihre CA. Wenn Sie das Zertifikat erhalten, klicken Sie auf „Ersetzen…“ und wählen Sie es aus. Quorate sucht den passenden Schlüssel.</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::ChangeRow</name>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>Schritt %1 von %2</translation>
     </message>
 </context>
 <context>
@@ -29373,14 +30159,6 @@ Weitere Hilfe
         <translation>Cluster</translation>
     </message>
     <message>
-        <source>OPERATIONS</source>
-        <translation>BETRIEB</translation>
-    </message>
-    <message>
-        <source>Operations</source>
-        <translation>Betrieb</translation>
-    </message>
-    <message>
         <source>Connect…</source>
         <translation>Verbinden…</translation>
     </message>
@@ -29416,6 +30194,30 @@ Weitere Hilfe
         <source>run active</source>
         <translation>Lauf aktiv</translation>
     </message>
+    <message>
+        <source>ALL CLUSTERS</source>
+        <translation>ALLE CLUSTER</translation>
+    </message>
+    <message>
+        <source>Pages for all clusters</source>
+        <translation>Seiten für alle Cluster</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>planned outage</source>
+        <translation>geplanter Ausfall</translation>
+    </message>
+    <message>
+        <source>Certificates</source>
+        <translation>Zertifikate</translation>
+    </message>
+    <message>
+        <source>Metering</source>
+        <translation>Nutzung</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::CommandsPage</name>
@@ -29428,12 +30230,8 @@ Weitere Hilfe
         <translation>Ich habe diese Befehle geprüft</translation>
     </message>
     <message>
-        <source>The definition in %1 is new or has changed. Its commands run as root. Nothing runs until you accept them.</source>
-        <translation>Die Definition in %1 ist neu oder wurde geändert. Ihre Befehle laufen als root und werden erst ausgeführt, wenn Sie sie akzeptieren.</translation>
-    </message>
-    <message>
-        <source>The definition in %1 is new or has changed. Nothing runs until you accept its commands.</source>
-        <translation>Die Definition in %1 ist neu oder wurde geändert. Ihre Befehle werden erst ausgeführt, wenn Sie sie akzeptieren.</translation>
+        <source>Show the whole text, with Quorate&apos;s own library</source>
+        <translation>Den ganzen Text mit Quorates eigener Bibliothek anzeigen</translation>
     </message>
 </context>
 <context>
@@ -29582,6 +30380,18 @@ Weitere Hilfe
         <source>Connected to %1. Do you want to connect what else runs on %2?</source>
         <translation>Mit %1 verbunden. Möchten Sie auch die anderen Systeme auf %2 verbinden?</translation>
     </message>
+    <message>
+        <source>Choose a product…</source>
+        <translation>Produkt auswählen…</translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation>Prüfen…</translation>
+    </message>
+    <message>
+        <source>Try command</source>
+        <translation>Befehl testen</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::EnvironmentMenu</name>
@@ -29616,159 +30426,99 @@ Weitere Hilfe
 <context>
     <name>quorate::ui::ExchangeController</name>
     <message>
-        <source>Certificate dry run, %1</source>
-        <translation>Zertifikat-Probelauf, %1</translation>
-    </message>
-    <message>
-        <source>%1, issued by %2, expires %3, SHA-256 %4</source>
-        <translation>%1, ausgestellt von %2, gültig bis %3, SHA-256 %4</translation>
-    </message>
-    <message>
-        <source>Covers %1</source>
-        <translation>Deckt %1 ab</translation>
-    </message>
-    <message>
-        <source>Does not cover %1</source>
-        <translation>Deckt %1 nicht ab</translation>
+        <source>Pasted text</source>
+        <translation>Eingefügter Text</translation>
     </message>
 </context>
 <context>
-    <name>quorate::ui::ExchangePage</name>
-    <message>
-        <source>Name</source>
-        <translation>Name</translation>
-    </message>
-    <message>
-        <source>Issued by</source>
-        <translation>Ausgestellt von</translation>
-    </message>
-    <message>
-        <source>Valid</source>
-        <translation>Gültig</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>Schlüssel</translation>
-    </message>
-    <message>
-        <source>%1, matches</source>
-        <translation>%1, passt</translation>
-    </message>
-    <message>
-        <source>Missing</source>
-        <translation>Fehlt</translation>
-    </message>
-    <message>
-        <source>Chain</source>
-        <translation>Kette</translation>
-    </message>
-    <message>
-        <source>No intermediates</source>
-        <translation>Keine Zwischenzertifikate</translation>
-    </message>
-    <message>
-        <source>SHA-256</source>
-        <translation>SHA-256</translation>
-    </message>
-    <message>
-        <source>CN, SAN</source>
-        <translation>CN, SAN</translation>
-    </message>
-    <message>
-        <source>SAN</source>
-        <translation>SAN</translation>
-    </message>
-    <message>
-        <source>Self-signed</source>
-        <translation>Selbstsigniert</translation>
-    </message>
-    <message>
-        <source>Expires</source>
-        <translation>Ablauf</translation>
-    </message>
-    <message>
-        <source>New certificate</source>
-        <translation>Neues Zertifikat</translation>
-    </message>
+    <name>quorate::ui::ExchangeDialog</name>
     <message>
         <source>Certificate to replace</source>
         <translation>Zu ersetzendes Zertifikat</translation>
-    </message>
-    <message>
-        <source>Choose files…</source>
-        <translation>Dateien auswählen…</translation>
-    </message>
-    <message>
-        <source>Paste</source>
-        <translation>Einfügen</translation>
-    </message>
-    <message>
-        <source>Required names</source>
-        <translation>Erforderliche Namen</translation>
     </message>
     <message>
         <source>Endpoints</source>
         <translation>Endpunkte</translation>
     </message>
     <message>
-        <source>No certificate selected.</source>
-        <translation>Kein Zertifikat ausgewählt.</translation>
+        <source>Drop PEM, DER, PFX or JKS files here.</source>
+        <translation>Legen Sie PEM-, DER-, PFX- oder JKS-Dateien hier ab.</translation>
     </message>
     <message>
-        <source>Drop the certificate, intermediates and private key here, in any common format. You can also paste them, or paste the HOST:PORT of a server.</source>
-        <translation>Ziehen Sie Zertifikat, Zwischenzertifikate und privaten Schlüssel in einem gängigen Format hierher. Sie können sie auch einfügen, ebenso HOST:PORT eines Servers.</translation>
+        <source>Choose files…</source>
+        <translation>Dateien auswählen…</translation>
+    </message>
+    <message>
+        <source>Choose folder…</source>
+        <translation>Ordner wählen…</translation>
+    </message>
+    <message>
+        <source>Paste</source>
+        <translation>Einfügen</translation>
+    </message>
+    <message>
+        <source>Paste certificates, a key, or the HOST:PORT of a server</source>
+        <translation>Zertifikate, einen Schlüssel oder HOST:PORT eines Servers einfügen</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>Prüfungen</translation>
     </message>
     <message>
         <source>Save report…</source>
         <translation>Bericht speichern…</translation>
     </message>
     <message>
-        <source>Roll back…</source>
-        <translation>Rollback…</translation>
+        <source>Roll back the certificate of %1</source>
+        <translation>Zertifikat von %1 zurückrollen</translation>
+    </message>
+    <message>
+        <source>Match automatically</source>
+        <translation>Automatisch zuordnen</translation>
+    </message>
+    <message>
+        <source>Fingerprint and details</source>
+        <translation>Fingerabdruck und Details</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm:</source>
+        <translation>Zur Bestätigung %1 eingeben:</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Install certificate</source>
+        <translation>Zertifikat installieren</translation>
+    </message>
+    <message>
+        <source>Restore previous certificate</source>
+        <translation>Vorheriges Zertifikat wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Use a practice certificate</source>
+        <translation>Übungszertifikat verwenden</translation>
+    </message>
+    <message>
+        <source>Show run</source>
+        <translation>Lauf anzeigen</translation>
+    </message>
+    <message>
+        <source>Add CA…</source>
+        <translation>CA hinzufügen…</translation>
     </message>
     <message>
         <source>Stop monitoring</source>
         <translation>Überwachung beenden</translation>
     </message>
     <message>
-        <source>Back</source>
-        <translation>Zurück</translation>
-    </message>
-    <message>
-        <source>Install certificate…</source>
-        <translation>Zertifikat installieren…</translation>
-    </message>
-    <message>
-        <source>Endpoints of %1</source>
-        <translation>Endpunkte von %1</translation>
-    </message>
-    <message>
-        <source>Checking all endpoints…</source>
-        <translation>Alle Endpunkte werden geprüft…</translation>
-    </message>
-    <message>
-        <source>Saving the files…</source>
-        <translation>Dateien werden gespeichert…</translation>
-    </message>
-    <message>
-        <source>Sending the certificate…</source>
-        <translation>Zertifikat wird gesendet…</translation>
-    </message>
-    <message>
-        <source>Quorate does a dry run first. Nothing changes until you confirm.</source>
-        <translation>Quorate führt zuerst einen Probelauf aus. Bis zu Ihrer Bestätigung wird nichts geändert.</translation>
-    </message>
-    <message>
-        <source>On this product, the certificate must be installed manually. Quorate saves the files, shows the steps and monitors the endpoints until they serve the new certificate.</source>
-        <translation>Bei diesem Produkt muss das Zertifikat manuell installiert werden. Quorate speichert die Dateien, zeigt die Schritte an und überwacht die Endpunkte, bis sie das neue Zertifikat ausliefern.</translation>
-    </message>
-    <message>
-        <source>Installation takes a few minutes. The current certificate and key are saved for rollback.</source>
-        <translation>Die Installation dauert einige Minuten. Das aktuelle Zertifikat und sein Schlüssel werden für das Rollback gesichert.</translation>
-    </message>
-    <message>
-        <source>Save files</source>
-        <translation>Dateien speichern</translation>
+        <source>Roll back…</source>
+        <translation>Rollback…</translation>
     </message>
     <message>
         <source>Choose certificate, intermediates or private key</source>
@@ -29783,24 +30533,8 @@ Weitere Hilfe
         <translation>Zertifikate (*.pem *.crt *.cer *.der *.p7b *.p12 *.pfx *.jks *.jceks *.zip *.key)</translation>
     </message>
     <message>
-        <source>Replace the certificate of %1</source>
-        <translation>Zertifikat von %1 ersetzen</translation>
-    </message>
-    <message>
-        <source>Install certificate</source>
-        <translation>Zertifikat installieren</translation>
-    </message>
-    <message>
-        <source>Used by</source>
-        <translation>Verwendet von</translation>
-    </message>
-    <message>
-        <source>Roll back the certificate of %1</source>
-        <translation>Zertifikat von %1 zurückrollen</translation>
-    </message>
-    <message>
-        <source>Restore previous certificate</source>
-        <translation>Vorheriges Zertifikat wiederherstellen</translation>
+        <source>Choose the folder with each node&apos;s certificate and key</source>
+        <translation>Ordner mit Zertifikat und Schlüssel jedes Knotens wählen</translation>
     </message>
     <message>
         <source>Save dry run report</source>
@@ -29809,54 +30543,6 @@ Weitere Hilfe
     <message>
         <source>Text files (*.txt)</source>
         <translation>Textdateien (*.txt)</translation>
-    </message>
-    <message>
-        <source>Covers</source>
-        <translation>Abgedeckt</translation>
-    </message>
-    <message>
-        <source>Add CA…</source>
-        <translation>CA hinzufügen…</translation>
-    </message>
-    <message>
-        <source>Does not match</source>
-        <translation>Passt nicht</translation>
-    </message>
-    <message>
-        <source>The intermediate or root certificate %1 is missing. Add its file.</source>
-        <translation>Das Zwischen- oder Root-Zertifikat %1 fehlt. Fügen Sie die Datei hinzu.</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>Datei</translation>
-    </message>
-    <message>
-        <source>Certificate</source>
-        <translation>Zertifikat</translation>
-    </message>
-    <message>
-        <source>%1, issued by %2, expires %3</source>
-        <translation>%1, ausgestellt von %2, gültig bis %3</translation>
-    </message>
-    <message>
-        <source>Choose folder…</source>
-        <translation>Ordner wählen…</translation>
-    </message>
-    <message>
-        <source>Match automatically</source>
-        <translation>Automatisch zuordnen</translation>
-    </message>
-    <message>
-        <source>Previous certificate</source>
-        <translation>Vorheriges Zertifikat</translation>
-    </message>
-    <message>
-        <source>Restore previous certificate…</source>
-        <translation>Vorheriges wiederherstellen…</translation>
-    </message>
-    <message>
-        <source>Choose the folder with each node&apos;s certificate and key</source>
-        <translation>Ordner mit Zertifikat und Schlüssel jedes Knotens wählen</translation>
     </message>
 </context>
 <context>
@@ -30035,18 +30721,6 @@ Weitere Hilfe
 <context>
     <name>quorate::ui::HostsPage</name>
     <message>
-        <source>%1, response %2, status %3:</source>
-        <translation>%1, Antwort %2, Status %3:</translation>
-    </message>
-    <message>
-        <source>%1, response %2:</source>
-        <translation>%1, Antwort %2:</translation>
-    </message>
-    <message>
-        <source>%1, jq output:</source>
-        <translation>%1, Ausgabe von jq:</translation>
-    </message>
-    <message>
         <source>System</source>
         <translation>System</translation>
     </message>
@@ -30121,6 +30795,10 @@ Weitere Hilfe
     <message>
         <source>Settings</source>
         <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>Choose a product, or &quot;Any systemd service&quot;</source>
+        <translation>Produkt oder „Any systemd service“ auswählen</translation>
     </message>
 </context>
 <context>
@@ -30352,6 +31030,48 @@ Weitere Hilfe
         <source>Show nodes</source>
         <translation>Knoten anzeigen</translation>
     </message>
+    <message>
+        <source>Reinitialise %1…</source>
+        <translation>%1 neu initialisieren…</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::InputList</name>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>Part</source>
+        <translation>Teil</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Keychain</source>
+        <translation>Schlüsselbund</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 entfernen</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::ItemTable</name>
+    <message>
+        <source>This cluster is read-only. Turn off Read-only in the Cluster menu</source>
+        <translation>Dieser Cluster ist schreibgeschützt. Heben Sie den Schreibschutz im Menü „Cluster“ auf</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::JudgeController</name>
@@ -30494,14 +31214,10 @@ Weitere Hilfe
     </message>
 </context>
 <context>
-    <name>quorate::ui::LicencesPage</name>
+    <name>quorate::ui::LicenceTable</name>
     <message>
-        <source>Never</source>
-        <translation>Nie</translation>
-    </message>
-    <message>
-        <source>Not reported</source>
-        <translation>Nicht gemeldet</translation>
+        <source>Licences</source>
+        <translation>Lizenzen</translation>
     </message>
     <message>
         <source>Licence</source>
@@ -30512,8 +31228,8 @@ Weitere Hilfe
         <translation>Zustand</translation>
     </message>
     <message>
-        <source>Expires</source>
-        <translation>Ablauf</translation>
+        <source>Term</source>
+        <translation>Laufzeit</translation>
     </message>
     <message>
         <source>Count</source>
@@ -30524,20 +31240,12 @@ Weitere Hilfe
         <translation>Knoten</translation>
     </message>
     <message>
+        <source>Expires</source>
+        <translation>Ablauf</translation>
+    </message>
+    <message>
         <source>Note</source>
         <translation>Hinweis</translation>
-    </message>
-    <message>
-        <source>Licences</source>
-        <translation>Lizenzen</translation>
-    </message>
-    <message>
-        <source>No node reports a licence.</source>
-        <translation>Kein Knoten meldet eine Lizenz.</translation>
-    </message>
-    <message>
-        <source>The licences have not been loaded yet.</source>
-        <translation>Die Lizenzen wurden noch nicht geladen.</translation>
     </message>
 </context>
 <context>
@@ -30587,21 +31295,6 @@ Weitere Hilfe
     <message>
         <source>Waiting for the keychain. You may need to unlock it.</source>
         <translation>Quorate wartet auf den Schlüsselbund. Möglicherweise müssen Sie ihn entsperren.</translation>
-    </message>
-</context>
-<context>
-    <name>quorate::ui::MatrixView</name>
-    <message>
-        <source>Name</source>
-        <translation>Name</translation>
-    </message>
-    <message>
-        <source>Type</source>
-        <translation>Typ</translation>
-    </message>
-    <message>
-        <source>Products on each node</source>
-        <translation>Produkte auf jedem Knoten</translation>
     </message>
 </context>
 <context>
@@ -30992,14 +31685,6 @@ Weitere Hilfe
         <translation>Der Import wurde rückgängig gemacht.</translation>
     </message>
     <message>
-        <source>Usage by day and hour</source>
-        <translation>Nutzung nach Wochentag und Uhrzeit</translation>
-    </message>
-    <message>
-        <source>All clusters (In use now: %1 only)</source>
-        <translation>Alle Cluster (Aktuell belegt: nur %1)</translation>
-    </message>
-    <message>
         <source>Loading usage data…</source>
         <translation>Nutzungsdaten werden geladen…</translation>
     </message>
@@ -31018,10 +31703,6 @@ Weitere Hilfe
     <message>
         <source>Import a CSV, TSV or Excel file, a FlexNet log or lmstat output.</source>
         <translation>Importieren Sie eine CSV-, TSV- oder Excel-Datei, ein FlexNet-Protokoll oder eine lmstat-Ausgabe.</translation>
-    </message>
-    <message>
-        <source>Import…</source>
-        <translation>Importieren…</translation>
     </message>
     <message>
         <source>Import usage data</source>
@@ -31064,22 +31745,6 @@ Weitere Hilfe
         <translation>Grund</translation>
     </message>
     <message>
-        <source>1 session</source>
-        <translation>1 Sitzung</translation>
-    </message>
-    <message>
-        <source>%1 sessions</source>
-        <translation>%1 Sitzungen</translation>
-    </message>
-    <message>
-        <source>Total of %1 pools</source>
-        <translation>Summe aus %1 Pools</translation>
-    </message>
-    <message>
-        <source>Days and times are shown in %1, but usage was imported in %2. Daily and monthly peaks depend on the time zone, which you can change above.</source>
-        <translation>Tage und Uhrzeiten werden in %1 angezeigt, die Nutzungsdaten wurden jedoch in %2 importiert. Tages- und Monatsspitzenwerte hängen von der Zeitzone ab, die Sie oben ändern können.</translation>
-    </message>
-    <message>
         <source>File</source>
         <translation>Datei</translation>
     </message>
@@ -31088,8 +31753,40 @@ Weitere Hilfe
         <translation>Nur %1 davon werden aufgeführt.</translation>
     </message>
     <message>
-        <source>limit %1</source>
-        <translation>Limit %1</translation>
+        <source>Metering</source>
+        <translation>Nutzung</translation>
+    </message>
+    <message>
+        <source>Denials</source>
+        <translation>Ablehnungen</translation>
+    </message>
+    <message>
+        <source>No denials were recorded.</source>
+        <translation>Es wurden keine Ablehnungen erfasst.</translation>
+    </message>
+    <message>
+        <source>Denials come from clusters, licence logs and tables with a reason column.</source>
+        <translation>Ablehnungen stammen aus Clustern, Lizenzprotokollen und Tabellen mit einer Spalte für den Grund.</translation>
+    </message>
+    <message>
+        <source>All pools</source>
+        <translation>Alle Pools</translation>
+    </message>
+    <message>
+        <source>The latest %1 denials (the CSV export has all)</source>
+        <translation>Die letzten %1 Ablehnungen (der CSV-Export enthält alle)</translation>
+    </message>
+    <message>
+        <source>Details: the data is incomplete</source>
+        <translation>Details: Die Daten sind unvollständig</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Days and times are shown in %1, but usage was imported in %2. Daily and monthly peaks depend on the time zone, which you can change under More.</source>
+        <translation>Tage und Uhrzeiten werden in %1 angezeigt, die Nutzungsdaten wurden jedoch in %2 importiert. Tages- und Monatsspitzenwerte hängen von der Zeitzone ab, die Sie unter „Mehr“ ändern können.</translation>
     </message>
 </context>
 <context>
@@ -31320,6 +32017,14 @@ Weitere Hilfe
     <message>
         <source>%1: not possible now</source>
         <translation>%1: derzeit nicht möglich</translation>
+    </message>
+    <message>
+        <source>Res&amp;tart…</source>
+        <translation>&amp;Dienst neu starten…</translation>
+    </message>
+    <message>
+        <source>Restart &amp;all nodes…</source>
+        <translation>Alle &amp;Knoten neu starten…</translation>
     </message>
 </context>
 <context>
@@ -31566,10 +32271,6 @@ Weitere Hilfe
         <translation>Sicherheit: %1</translation>
     </message>
     <message>
-        <source>Packages</source>
-        <translation>Pakete</translation>
-    </message>
-    <message>
         <source>Refresh</source>
         <translation>Aktualisieren</translation>
     </message>
@@ -31592,6 +32293,10 @@ Weitere Hilfe
     <message>
         <source>Available</source>
         <translation>Verfügbar</translation>
+    </message>
+    <message>
+        <source>Show each host</source>
+        <translation>Jeden Host anzeigen</translation>
     </message>
 </context>
 <context>
@@ -31727,6 +32432,14 @@ Weitere Hilfe
         <source>Not checked here</source>
         <translation>Hier nicht geprüft</translation>
     </message>
+    <message>
+        <source>This cluster reports its usage.</source>
+        <translation>Dieser Cluster meldet seine Nutzung.</translation>
+    </message>
+    <message>
+        <source>Show metering</source>
+        <translation>Nutzung anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::PackagePage</name>
@@ -31833,6 +32546,10 @@ Weitere Hilfe
         <source>Activity</source>
         <translation>Aktivität</translation>
     </message>
+    <message>
+        <source>Certificates of all clusters</source>
+        <translation>Zertifikate aller Cluster</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::PeakChart</name>
@@ -31879,6 +32596,14 @@ Weitere Hilfe
     <message>
         <source>ddd HH:mm</source>
         <translation>ddd HH:mm</translation>
+    </message>
+    <message>
+        <source>Peak %1</source>
+        <translation>Spitzenwert %1</translation>
+    </message>
+    <message>
+        <source>Limit %1</source>
+        <translation>Limit %1</translation>
     </message>
 </context>
 <context>
@@ -32192,6 +32917,37 @@ Weitere Hilfe
         <source>Quorate warns when usage reaches %1.</source>
         <translation>Quorate warnt, sobald die Nutzung %1 erreicht.</translation>
     </message>
+    <message>
+        <source>Licence terms</source>
+        <translation>Lizenzbedingungen</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::PoolTable</name>
+    <message>
+        <source>Edit limit…</source>
+        <translation>Limit bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Delete usage…</source>
+        <translation>Nutzungsdaten löschen…</translation>
+    </message>
+    <message>
+        <source>Pools</source>
+        <translation>Pools</translation>
+    </message>
+    <message>
+        <source>Delete the usage of %1</source>
+        <translation>Nutzungsdaten von %1 löschen</translation>
+    </message>
+    <message>
+        <source>Delete usage</source>
+        <translation>Nutzungsdaten löschen</translation>
+    </message>
+    <message>
+        <source>The pool&apos;s usage is unknown until you import its files again. Its limit is kept; a pool without one disappears from the list.</source>
+        <translation>Die Nutzung des Pools ist unbekannt, bis Sie seine Dateien erneut importieren. Sein Limit bleibt erhalten; ein Pool ohne Limit verschwindet aus der Liste.</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::PracticeMenu</name>
@@ -32287,24 +33043,12 @@ Weitere Hilfe
 <context>
     <name>quorate::ui::ProductsPane</name>
     <message>
-        <source>Services</source>
-        <translation>Dienste</translation>
+        <source>Redeploy…</source>
+        <translation>Neu ausrollen…</translation>
     </message>
     <message>
-        <source>Products</source>
-        <translation>Produkte</translation>
-    </message>
-    <message>
-        <source>Replication</source>
-        <translation>Replikation</translation>
-    </message>
-    <message>
-        <source>Licences</source>
-        <translation>Lizenzen</translation>
-    </message>
-    <message>
-        <source>Updates</source>
-        <translation>Updates</translation>
+        <source>Quorate guides you through the steps</source>
+        <translation>Quorate führt Sie durch die Schritte</translation>
     </message>
 </context>
 <context>
@@ -32369,22 +33113,6 @@ Weitere Hilfe
         <translation>Rückgängig</translation>
     </message>
     <message>
-        <source>Redeploy afterwards</source>
-        <translation>Danach neu ausrollen</translation>
-    </message>
-    <message>
-        <source>Dry run</source>
-        <translation>Probelauf</translation>
-    </message>
-    <message>
-        <source>The cluster validates the changes without saving them</source>
-        <translation>Der Cluster prüft die Änderungen, ohne sie zu speichern</translation>
-    </message>
-    <message>
-        <source>Apply…</source>
-        <translation>Anwenden…</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>Schließen</translation>
     </message>
@@ -32415,10 +33143,6 @@ Weitere Hilfe
         <translation>Hinzufügen</translation>
     </message>
     <message>
-        <source>Dry run passed: the cluster would accept the changes. Nothing was saved.</source>
-        <translation>Probelauf erfolgreich: Der Cluster würde die Änderungen annehmen. Es wurde nichts gespeichert.</translation>
-    </message>
-    <message>
         <source>Your changes do not conflict with these. Nothing was sent. Review them, then apply again.</source>
         <translation>Ihre Änderungen stehen damit nicht in Konflikt. Es wurde nichts gesendet. Prüfen Sie die Werte und wenden Sie sie erneut an.</translation>
     </message>
@@ -32433,10 +33157,6 @@ Weitere Hilfe
         <translation>Diese Eigenschaften wurden seit dem Öffnen geändert:
 %1
 %2</translation>
-    </message>
-    <message>
-        <source>Apply</source>
-        <translation>Anwenden</translation>
     </message>
     <message>
         <source>The changes were saved.</source>
@@ -32459,10 +33179,6 @@ Weitere Hilfe
         <translation>Neu ausrollen</translation>
     </message>
     <message>
-        <source>Dry run: nothing was saved.</source>
-        <translation>Probelauf: Es wurde nichts gespeichert.</translation>
-    </message>
-    <message>
         <source>The changes were saved, and %1 was redeployed.</source>
         <translation>Die Änderungen wurden gespeichert, und %1 wurde neu ausgerollt.</translation>
     </message>
@@ -32473,6 +33189,30 @@ Weitere Hilfe
     <message>
         <source>Applying the changes…</source>
         <translation>Änderungen werden angewendet…</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>Speichern…</translation>
+    </message>
+    <message>
+        <source>Save and redeploy…</source>
+        <translation>Speichern und neu ausrollen…</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Mehr</translation>
+    </message>
+    <message>
+        <source>Save without redeploying…</source>
+        <translation>Speichern, ohne neu auszurollen…</translation>
+    </message>
+    <message>
+        <source>Save and redeploy</source>
+        <translation>Speichern und neu ausrollen</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
     </message>
 </context>
 <context>
@@ -32504,93 +33244,6 @@ Weitere Hilfe
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
-    </message>
-</context>
-<context>
-    <name>quorate::ui::ReplicationPage</name>
-    <message>
-        <source>%1: not tested</source>
-        <translation>%1: nicht getestet</translation>
-    </message>
-    <message>
-        <source>Server</source>
-        <translation>Server</translation>
-    </message>
-    <message>
-        <source>Role</source>
-        <translation>Rolle</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>Unbekannt</translation>
-    </message>
-    <message>
-        <source>Transport</source>
-        <translation>Transport</translation>
-    </message>
-    <message>
-        <source>Lock timeout</source>
-        <translation>Zeitlimit für Sperren</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>Tests</source>
-        <translation>Tests</translation>
-    </message>
-    <message>
-        <source>Disable replication…</source>
-        <translation>Replikation deaktivieren…</translation>
-    </message>
-    <message>
-        <source>Make primary…</source>
-        <translation>Zum Primärserver machen…</translation>
-    </message>
-    <message>
-        <source>Problems</source>
-        <translation>Probleme</translation>
-    </message>
-    <message>
-        <source>None found.</source>
-        <translation>Keine gefunden.</translation>
-    </message>
-    <message>
-        <source>Servers</source>
-        <translation>Server</translation>
-    </message>
-    <message>
-        <source>No servers to show.</source>
-        <translation>Keine Server anzuzeigen.</translation>
-    </message>
-    <message>
-        <source>Servers appear here if they use replication.</source>
-        <translation>Server erscheinen hier, wenn sie Replikation verwenden.</translation>
-    </message>
-    <message>
-        <source>Disable replication</source>
-        <translation>Replikation deaktivieren</translation>
-    </message>
-    <message>
-        <source>Select a server first</source>
-        <translation>Wählen Sie zuerst einen Server aus</translation>
-    </message>
-    <message>
-        <source>Make %1 the primary</source>
-        <translation>%1 zum Primärserver machen</translation>
-    </message>
-    <message>
-        <source>Shared passphrase for all servers (at least 8 characters)</source>
-        <translation>Gemeinsame Passphrase für alle Server (mindestens 8 Zeichen)</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>Weiter</translation>
-    </message>
-    <message>
-        <source>Make primary</source>
-        <translation>Zum Primärserver machen</translation>
     </message>
 </context>
 <context>
@@ -32957,98 +33610,244 @@ Weitere Hilfe
     </message>
 </context>
 <context>
-    <name>quorate::ui::ServicesPage</name>
+    <name>quorate::ui::ServerTable</name>
     <message>
-        <source>Warnings only</source>
-        <translation>Nur Warnungen</translation>
+        <source>Replication</source>
+        <translation>Replikation</translation>
     </message>
     <message>
-        <source>Redeploy…</source>
-        <translation>Neu ausrollen…</translation>
+        <source>Server</source>
+        <translation>Server</translation>
     </message>
     <message>
-        <source>Logs…</source>
-        <translation>Protokolle…</translation>
+        <source>Tests passed</source>
+        <translation>Bestandene Tests</translation>
     </message>
     <message>
-        <source>Properties…</source>
-        <translation>Eigenschaften…</translation>
+        <source>Disable replication</source>
+        <translation>Replikation deaktivieren</translation>
     </message>
     <message>
-        <source>Web server…</source>
-        <translation>Webserver…</translation>
+        <source>Disable replication…</source>
+        <translation>Replikation deaktivieren…</translation>
     </message>
     <message>
-        <source>Put the cluster behind a web server such as IIS</source>
-        <translation>Den Cluster hinter einem Webserver wie IIS betreiben</translation>
+        <source>Make primary…</source>
+        <translation>Zum Primärserver machen…</translation>
     </message>
     <message>
-        <source>Workloads</source>
-        <translation>Workloads</translation>
+        <source>Status</source>
+        <translation>Status</translation>
     </message>
     <message>
-        <source>Services</source>
-        <translation>Dienste</translation>
+        <source>Transport</source>
+        <translation>Transport</translation>
     </message>
     <message>
-        <source>Filter workloads and events</source>
-        <translation>Workloads und Ereignisse filtern</translation>
+        <source>Lock timeout</source>
+        <translation>Zeitlimit für Sperren</translation>
     </message>
     <message>
-        <source>Filter services and events</source>
-        <translation>Dienste und Ereignisse filtern</translation>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
     </message>
     <message>
-        <source>No workloads to show.</source>
-        <translation>Keine Workloads anzuzeigen.</translation>
+        <source>Test to %1</source>
+        <translation>Test zu %1</translation>
     </message>
     <message>
-        <source>No services to show.</source>
-        <translation>Keine Dienste anzuzeigen.</translation>
+        <source>Make %1 the primary</source>
+        <translation>%1 zum Primärserver machen</translation>
     </message>
     <message>
-        <source>Deployments, stateful sets and daemon sets appear here.</source>
-        <translation>Hier erscheinen Deployments, StatefulSets und DaemonSets.</translation>
+        <source>Shared passphrase for all servers (at least 8 characters)</source>
+        <translation>Gemeinsame Passphrase für alle Server (mindestens 8 Zeichen)</translation>
     </message>
     <message>
-        <source>The services on the nodes appear here.</source>
-        <translation>Hier erscheinen die Dienste der Knoten.</translation>
+        <source>Next</source>
+        <translation>Weiter</translation>
     </message>
     <message>
-        <source>Events</source>
-        <translation>Ereignisse</translation>
+        <source>Make primary</source>
+        <translation>Zum Primärserver machen</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::ServicePage</name>
+    <message>
+        <source>Service</source>
+        <translation>Dienst</translation>
     </message>
     <message>
-        <source>No events to show.</source>
-        <translation>Keine Ereignisse anzuzeigen.</translation>
+        <source>Package</source>
+        <translation>Paket</translation>
     </message>
     <message>
-        <source>Recent activity on the cluster appears here.</source>
-        <translation>Hier erscheinen die letzten Aktivitäten des Clusters.</translation>
+        <source>Listens on</source>
+        <translation>Ports</translation>
     </message>
     <message>
-        <source>Select a workload first</source>
-        <translation>Wählen Sie zuerst einen Workload aus</translation>
+        <source>Running services</source>
+        <translation>Laufende Dienste</translation>
     </message>
     <message>
-        <source>Select a service first</source>
-        <translation>Wählen Sie zuerst einen Dienst aus</translation>
+        <source>For example: curl -fsS 127.0.0.1:8080/health</source>
+        <translation>Zum Beispiel: curl -fsS 127.0.0.1:8080/health</translation>
     </message>
     <message>
-        <source>This cluster is read-only. Turn off Read-only in the Cluster menu</source>
-        <translation>Dieser Cluster ist schreibgeschützt. Heben Sie den Schreibschutz im Menü „Cluster“ auf</translation>
+        <source>Must stay up</source>
+        <translation>Mindestens in Betrieb</translation>
+    </message>
+    <message>
+        <source>All its hosts</source>
+        <translation>Alle seine Hosts</translation>
+    </message>
+    <message>
+        <source>Health command</source>
+        <translation>Prüfbefehl</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::ServiceTable</name>
+    <message>
+        <source>Service start</source>
+        <translation>Dienststart</translation>
+    </message>
+    <message>
+        <source>Service stop</source>
+        <translation>Dienststopp</translation>
     </message>
     <message>
         <source>Redeploy</source>
         <translation>Neu ausrollen</translation>
     </message>
     <message>
-        <source>No node responded. These are the last known services.</source>
-        <translation>Kein Knoten hat geantwortet. Dies sind die zuletzt bekannten Dienste.</translation>
+        <source>Product installation</source>
+        <translation>Produktinstallation</translation>
     </message>
     <message>
-        <source>No node responded.</source>
-        <translation>Kein Knoten hat geantwortet.</translation>
+        <source>Product removal</source>
+        <translation>Produktentfernung</translation>
+    </message>
+    <message>
+        <source>Member addition</source>
+        <translation>Aufnahme eines Mitglieds</translation>
+    </message>
+    <message>
+        <source>Member removal</source>
+        <translation>Entfernung eines Mitglieds</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>Dienste</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>Dienst</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>Namespace</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>Läuft</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Restarts</source>
+        <translation>Neustarts</translation>
+    </message>
+    <message>
+        <source>Latest start</source>
+        <translation>Letzter Start</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Workload</source>
+        <translation>Workload</translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation>Image</translation>
+    </message>
+    <message>
+        <source>Workloads</source>
+        <translation>Workloads</translation>
+    </message>
+    <message>
+        <source>Redeploy…</source>
+        <translation>Neu ausrollen…</translation>
+    </message>
+    <message>
+        <source>Use a front-end web server…</source>
+        <translation>Vorgeschalteten Webserver verwenden…</translation>
+    </message>
+    <message>
+        <source>Show all events</source>
+        <translation>Alle Ereignisse anzeigen</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Show log</source>
+        <translation>Protokoll anzeigen</translation>
+    </message>
+    <message>
+        <source>Properties</source>
+        <translation>Eigenschaften</translation>
+    </message>
+    <message>
+        <source>Edit properties…</source>
+        <translation>Eigenschaften bearbeiten…</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>(hidden)</source>
+        <translation>(ausgeblendet)</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 weitere</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
+    </message>
+    <message>
+        <source>%1 of %2 events, warnings first.</source>
+        <translation>%1 von %2 Ereignissen, Warnungen zuerst.</translation>
+    </message>
+    <message>
+        <source>Last seen</source>
+        <translation>Zuletzt gesehen</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Typ</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Meldung</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Warnung</translation>
     </message>
 </context>
 <context>
@@ -33147,6 +33946,10 @@ Weitere Hilfe
         <source>not discovered</source>
         <translation>nicht erkannt</translation>
     </message>
+    <message>
+        <source>required</source>
+        <translation>erforderlich</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::SourcePage</name>
@@ -33175,20 +33978,12 @@ Weitere Hilfe
         <translation>SSH-Konfiguration auswählen</translation>
     </message>
     <message>
-        <source>Quorate signs in over SSH and finds etcd, Patroni, keepalived, Galera, kubeadm or your own system, with its settings and members.</source>
-        <translation>Quorate meldet sich über SSH an und findet etcd, Patroni, keepalived, Galera, kubeadm oder Ihr eigenes System samt Einstellungen und Mitgliedern.</translation>
-    </message>
-    <message>
         <source>Choose a product…</source>
         <translation>Produkt auswählen…</translation>
     </message>
     <message>
         <source>For MSS, Key Manager, CipherTrust Manager and Pulse Secure (Ivanti Connect Secure), or to list the hosts yourself.</source>
         <translation>Für MSS, Key Manager, CipherTrust Manager und Pulse Secure (Ivanti Connect Secure), oder um die Hosts selbst anzugeben.</translation>
-    </message>
-    <message>
-        <source>Choose file…</source>
-        <translation>Datei auswählen…</translation>
     </message>
     <message>
         <source>A cluster file lists the nodes and their CA, and never contains a password. %1 If you enter an address, Quorate shows that node&apos;s certificate and then discovers the other nodes. You can also drop a file here.</source>
@@ -33213,6 +34008,10 @@ Weitere Hilfe
     <message>
         <source>cluster.json, or localhost:9443</source>
         <translation>cluster.json oder localhost:9443</translation>
+    </message>
+    <message>
+        <source>Quorate signs in over SSH and finds etcd, Patroni, keepalived, Galera, kubeadm or your own system. Otherwise it offers the host&apos;s running services.</source>
+        <translation>Quorate meldet sich über SSH an und findet etcd, Patroni, keepalived, Galera, kubeadm oder Ihr eigenes System. Andernfalls bietet es die laufenden Dienste des Hosts an.</translation>
     </message>
 </context>
 <context>
@@ -33369,8 +34168,12 @@ Weitere Hilfe
         <translation>Upgrade aus einer Datei…</translation>
     </message>
     <message>
-        <source>Restart and other procedures…</source>
-        <translation>Neustart und weitere Prozeduren…</translation>
+        <source>Restart all nodes…</source>
+        <translation>Alle Knoten neu starten…</translation>
+    </message>
+    <message>
+        <source>Other procedures…</source>
+        <translation>Weitere Prozeduren…</translation>
     </message>
 </context>
 <context>
@@ -33467,10 +34270,6 @@ Weitere Hilfe
     <message>
         <source>Pages</source>
         <translation>Seiten</translation>
-    </message>
-    <message>
-        <source>Step %1 of %2</source>
-        <translation>Schritt %1 von %2</translation>
     </message>
 </context>
 <context>
@@ -33627,10 +34426,6 @@ SHA-256 %4</translation>
         <translation>Dateien auswählen…</translation>
     </message>
     <message>
-        <source>All servers trust each other.</source>
-        <translation>Alle Server vertrauen einander.</translation>
-    </message>
-    <message>
         <source>Servers that must trust each other</source>
         <translation>Server, die einander vertrauen müssen</translation>
     </message>
@@ -33751,6 +34546,10 @@ SHA-256 %4</translation>
     <message>
         <source>The cluster is read-only</source>
         <translation>Der Cluster ist schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
     </message>
 </context>
 <context>
@@ -33938,10 +34737,6 @@ SHA-256 %4</translation>
         <translation>Importieren…</translation>
     </message>
     <message>
-        <source>All pools</source>
-        <translation>Alle Pools</translation>
-    </message>
-    <message>
         <source>Filter</source>
         <translation>Filter</translation>
     </message>
@@ -34094,10 +34889,6 @@ SHA-256 %4</translation>
         <translation>Zeiträume werden vom Ende der Daten zurückgerechnet.</translation>
     </message>
     <message>
-        <source>Time zone of all periods, times and reports</source>
-        <translation>Zeitzone aller Zeiträume, Zeiten und Berichte</translation>
-    </message>
-    <message>
         <source>This computer&apos;s time zone (%1)</source>
         <translation>Zeitzone dieses Computers (%1)</translation>
     </message>
@@ -34116,10 +34907,6 @@ SHA-256 %4</translation>
     <message>
         <source>Reload data</source>
         <translation>Daten neu laden</translation>
-    </message>
-    <message>
-        <source>Save PDF…</source>
-        <translation>PDF speichern…</translation>
     </message>
     <message>
         <source>More</source>
@@ -34141,88 +34928,68 @@ SHA-256 %4</translation>
         <source>Limit (%1)</source>
         <translation>Limit (%1)</translation>
     </message>
+    <message>
+        <source>Save report…</source>
+        <translation>Bericht speichern…</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Zeitzone</translation>
+    </message>
+    <message>
+        <source>Filter: %1</source>
+        <translation>Filter: %1</translation>
+    </message>
+    <message>
+        <source>d MMM yyyy</source>
+        <translation>d. MMM yyyy</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 bis %2</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>Nur %1</translation>
+    </message>
 </context>
 <context>
-    <name>quorate::ui::UsageTabs</name>
+    <name>quorate::ui::UsageDetails</name>
     <message>
-        <source>Denials</source>
-        <translation>Ablehnungen</translation>
+        <source>Group by</source>
+        <translation>Gruppieren nach</translation>
     </message>
     <message>
         <source>In use now</source>
         <translation>Aktuell belegt</translation>
     </message>
     <message>
-        <source>Sessions</source>
-        <translation>Sitzungen</translation>
-    </message>
-    <message>
-        <source>Usage</source>
-        <translation>Nutzung</translation>
-    </message>
-    <message>
-        <source>Hosts</source>
-        <translation>Hosts</translation>
-    </message>
-    <message>
-        <source>Pools</source>
-        <translation>Pools</translation>
+        <source>Nothing is in use.</source>
+        <translation>Derzeit gibt es keine Nutzung.</translation>
     </message>
     <message>
         <source>Peaks</source>
         <translation>Spitzenwerte</translation>
     </message>
     <message>
-        <source>No denials were recorded.</source>
-        <translation>Es wurden keine Ablehnungen erfasst.</translation>
-    </message>
-    <message>
-        <source>Denials come from clusters, licence logs and tables with a reason column.</source>
-        <translation>Ablehnungen stammen aus Clustern, Lizenzprotokollen und Tabellen mit einer Spalte für den Grund.</translation>
+        <source>Usage</source>
+        <translation>Nutzung</translation>
     </message>
     <message>
         <source>Host connections</source>
         <translation>Hostverbindungen</translation>
     </message>
     <message>
-        <source>No hosts were recorded.</source>
-        <translation>Es wurden keine Hosts erfasst.</translation>
-    </message>
-    <message>
-        <source>Hosts come from clusters and from tables with a host column.</source>
-        <translation>Hosts stammen aus Clustern und aus Tabellen mit einer Host-Spalte.</translation>
-    </message>
-    <message>
-        <source>Only the latest %1 entries are shown. Export to CSV to get all of them.</source>
-        <translation>Nur die neuesten %1 Einträge werden angezeigt. Der CSV-Export enthält alle.</translation>
+        <source>Group by: %1</source>
+        <translation>Gruppieren nach: %1</translation>
     </message>
     <message>
         <source>Only the first %1 of %2 rows are shown. Export to CSV to get all of them.</source>
         <translation>Nur die ersten %1 von %2 Zeilen werden angezeigt. Der CSV-Export enthält alle.</translation>
     </message>
     <message>
-        <source>Delete usage…</source>
-        <translation>Nutzungsdaten löschen…</translation>
-    </message>
-    <message>
-        <source>Delete the usage of %1</source>
-        <translation>Nutzungsdaten von %1 löschen</translation>
-    </message>
-    <message>
-        <source>Delete usage</source>
-        <translation>Nutzungsdaten löschen</translation>
-    </message>
-    <message>
-        <source>Edit limit…</source>
-        <translation>Limit bearbeiten…</translation>
-    </message>
-    <message>
-        <source>Nothing is in use.</source>
-        <translation>Derzeit gibt es keine Nutzung.</translation>
-    </message>
-    <message>
-        <source>The pool&apos;s usage is unknown until you import its files again. Its limit is kept; a pool without one disappears from the list.</source>
-        <translation>Die Nutzung des Pools ist unbekannt, bis Sie seine Dateien erneut importieren. Sein Limit bleibt erhalten; ein Pool ohne Limit verschwindet aus der Liste.</translation>
+        <source>No grouping</source>
+        <translation>Nicht gruppieren</translation>
     </message>
 </context>
 <context>
@@ -34508,6 +35275,10 @@ SHA-256 %4</translation>
     <message>
         <source>Handing over…</source>
         <translation>Wird übergeben…</translation>
+    </message>
+    <message>
+        <source>A certificate is being installed</source>
+        <translation>Ein Zertifikat wird gerade installiert</translation>
     </message>
 </context>
 </TS>

@@ -9,17 +9,13 @@
 #include "ui/certificates/JudgeDialog.h"
 #include "ui/certificates/RequestDialog.h"
 #include "ui/certificates/TrustPage.h"
-#include "ui/common/widget/PageScroll.h"
 
 #include <QApplication>
 #include <QDialog>
 #include <QLineEdit>
-#include <QVBoxLayout>
 
 namespace quorate::scenes {
 namespace {
-
-constexpr QSize kAllClustersSize(1000, 600);
 
 ui::CertificatesPane*
 openCertificates(std::unique_ptr<Stage>& stage, ui::Theme& theme,
@@ -62,11 +58,8 @@ Scene allClustersScene(const char* name)
             [](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
                 stage = std::make_unique<Stage>(theme, fleet(fixtures::gatewayProd()));
                 stage->certificates.show(fixtures::errorBoard());
-                auto* frame = new QDialog(stage->window.get());
-                auto* pane = new ui::CertificatesPane(stage->context, frame);
-                (new QVBoxLayout(frame))->addWidget(new ui::PageScroll(pane, frame));
-                frame->resize(kAllClustersSize);
-                return frame;
+                stage->window->showPane(QStringLiteral("allCertificatesPane"));
+                return stage->window.get();
             }};
 }
 

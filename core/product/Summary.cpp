@@ -90,7 +90,7 @@ MarkedText termOf(const Licence& licence, TimePoint now)
             *licence.expires - now <= kLicenceWarning ? Mark::Warning : Mark::Plain};
 }
 
-QString licenceItem(std::size_t index) { return QStringLiteral("licence %1").arg(index); }
+QString licenceItem(std::size_t index) { return QStringLiteral("licence:%1").arg(index); }
 
 Summary summaryOf(const LicenceList& list, TimePoint now)
 {

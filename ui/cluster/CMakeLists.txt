@@ -22,7 +22,6 @@ quorate_library(NAME ui_cluster
     Pane.cpp
     Pane.h
     Practice.cpp
-    Reading.cpp
     RecoveryQuestion.cpp
     ScopeLabel.cpp
     ScopeLabel.h

@@ -9,8 +9,6 @@ class QWidget;
 
 namespace quorate::ui {
 
-class TextLabel;
-
 /// How often a pane polls. Same as for nodes in the background (k9s, IBM COSS: 10 s).
 inline constexpr Millis kReadEvery = Seconds(10);
 
@@ -90,8 +88,5 @@ private:
     int m_round = 0; ///< counts cluster switches
     bool m_isAsking = false;
 };
-
-/// "4 s old", or "as of 3 min ago" in another tone when three readings were missed.
-void showAge(TextLabel& label, std::optional<TimePoint> readAt, TimePoint now);
 
 } // namespace quorate::ui

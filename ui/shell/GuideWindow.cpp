@@ -49,7 +49,7 @@ int relevanceOf(const QString& title, const QString& text, const QString& words)
         if (!text.contains(word, Qt::CaseInsensitive)) {
             return 0;
         }
-        const QRegularExpression heading(QStringLiteral("(?im)^##+ .*")
+        const QRegularExpression heading(QStringLiteral("(?im)^##.*")
                                          + QRegularExpression::escape(word));
         relevance += title.contains(word, Qt::CaseInsensitive) ? kInTitle : 0;
         relevance += text.contains(heading) ? kInHeading : 0;

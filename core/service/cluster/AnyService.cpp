@@ -68,7 +68,7 @@ systems::DefinitionPtr serviceLister(systems::Definition anyService)
     }
     const QString script = systems::Library::standard().linked(QStringLiteral("host_services"));
     anyService.discover.answers = {{kServicesAnswer, Instruction{script}}};
-    anyService.discover.jq = QStringLiteral("{found: false}");
+    anyService.discover.jq = QStringLiteral("{found:false}");
     return std::make_shared<const systems::Definition>(std::move(anyService));
 }
 

@@ -160,7 +160,7 @@ tasks:
     link: "{scheme}://{address}:{port}/meter/"
     steps:
       - Choose Current Activity for the open sessions, or All Usage Activity for a period.
-      - To analyse a period in Quorate, save that table as a CSV file or workbook, and import it on the Metering tab.
+      - To analyse a period in Quorate, save that table as a CSV file or workbook, and import it under Metering in the sidebar.
   licence-pools:
     link: "{scheme}://{address}:{port}/meter/AdminStart.html"
     steps:
