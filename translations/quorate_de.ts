@@ -23292,10 +23292,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Wählen Sie Current Activity für die offenen Sitzungen oder All Usage Activity für einen Zeitraum.</translation>
     </message>
     <message>
-        <source>To analyse a period in Quorate, save that table as a CSV file or workbook, and import it on the Metering tab.</source>
-        <translation>Um einen Zeitraum in Quorate auszuwerten, speichern Sie die Tabelle als CSV-Datei oder Arbeitsmappe und importieren Sie sie unter „Nutzung“.</translation>
-    </message>
-    <message>
         <source>Add or edit the product&apos;s pool. Set its number of licences, and whether concurrent use is enforced.</source>
         <translation>Erstellen oder bearbeiten Sie den Pool des Produkts. Legen Sie die Zahl der Lizenzen fest und ob die gleichzeitige Nutzung begrenzt wird.</translation>
     </message>
@@ -29233,6 +29229,10 @@ Weitere Hilfe
     <message>
         <source>Compare ports</source>
         <translation>Ports vergleichen</translation>
+    </message>
+    <message>
+        <source>To analyse a period in Quorate, save that table as a CSV file or workbook, and import it under Metering in the sidebar.</source>
+        <translation>Um einen Zeitraum in Quorate auszuwerten, speichern Sie die Tabelle als CSV-Datei oder Arbeitsmappe und importieren Sie sie in der Seitenleiste unter „Nutzung“.</translation>
     </message>
 </context>
 <context>

@@ -94,11 +94,9 @@ INSTANTIATE_TEST_SUITE_P(Products, Glance,
                          testing::Values("products", "products-redeploy", "products-alike",
                                          "products-licences", "products-guided", "replication",
                                          "kube-services"));
-                         testing::Values("home", "certificates-hosts", "certificates-warning",
-                                         "certificates-no-tls", "overview-figures",
-                                         "overview-what-to-do", "upgrade-available", "updates-plan",
-                                         "wizard-rollback", "wizard-blocked", "run",
-                                         "run-failed-upgrade"));
+INSTANTIATE_TEST_SUITE_P(Certificates, Glance,
+                         testing::Values("certificates-hosts", "certificates-warning",
+                                         "certificates-no-tls", "certificates-all"));
 
 } // namespace
 } // namespace quorate::scenes
