@@ -29234,6 +29234,18 @@ Weitere Hilfe
         <source>To analyse a period in Quorate, save that table as a CSV file or workbook, and import it under Metering in the sidebar.</source>
         <translation>Um einen Zeitraum in Quorate auszuwerten, speichern Sie die Tabelle als CSV-Datei oder Arbeitsmappe und importieren Sie sie in der Seitenleiste unter „Nutzung“.</translation>
     </message>
+    <message numerus="yes">
+        <source>No certificate expires in the next %n days</source>
+        <comment>No certificate expires in the next %n day</comment>
+        <translation>
+            <numerusform>Kein Zertifikat läuft innerhalb von %n Tag ab</numerusform>
+            <numerusform>Kein Zertifikat läuft in den nächsten %n Tagen ab</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Whether clients trust their chains is not verified</source>
+        <translation>Ob Clients ihren Ketten vertrauen, ist nicht geprüft</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -29842,6 +29854,10 @@ Weitere Hilfe
     <message>
         <source>Export CSV…</source>
         <translation>CSV exportieren…</translation>
+    </message>
+    <message>
+        <source>Restart all nodes…</source>
+        <translation>Alle Knoten neu starten…</translation>
     </message>
 </context>
 <context>

@@ -501,8 +501,9 @@ std::vector<Scene> catalogue()
                           stage->window->nodeActions().trigger(act::Shutdown{});
                           return stage->window->findChild<QDialog*>();
                       }});
-    for (auto part : {runScenes(), certificateScenes(), podScenes(), productScenes(),
-                      troubleScenes(), meteringScenes(), sshScenes(), nodeScenes(), connectScenes()}) {
+    for (auto part :
+         {runScenes(), certificateScenes(), podScenes(), productScenes(), troubleScenes(),
+          meteringScenes(), sshScenes(), nodeScenes(), connectScenes()}) {
         std::ranges::move(part, std::back_inserter(scenes));
     }
     return scenes;

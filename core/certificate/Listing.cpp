@@ -113,6 +113,14 @@ Text troubleVerdict(const Entry& entry, TimePoint now)
                : Text::tr("The certificate of %1 differs from the others").arg(placeText(row));
 }
 
+/// Whether a certificate was read where Quorate cannot know which CAs its clients trust.
+bool hasOnlyDates(const std::vector<Entry>& entries)
+{
+    return std::ranges::any_of(entries, [](const Entry& entry) {
+        return entry.leaf() != nullptr && !entry.worst().place.isPublic;
+    });
+}
+
 Text quietVerdict(const std::vector<Entry>& entries, const Summary& summary, int waiting,
                   TimePoint now)
 {
@@ -126,9 +134,13 @@ Text quietVerdict(const std::vector<Entry>& entries, const Summary& summary, int
         return summary.checked == 0 ? Text::tr("The certificates could not be checked")
                                     : Text::tr("Some certificates could not be checked");
     }
+    const int days = daysUntil(entries.front().worst().endsAt, now);
+    if (hasOnlyDates(entries)) {
+        return Text::tr("No certificate expires in the next %n days",
+                        "No certificate expires in the next %n day", days);
+    }
     return Text::tr("All certificates are valid for at least %n days",
-                    "All certificates are valid for at least %n day",
-                    daysUntil(entries.front().worst().endsAt, now));
+                    "All certificates are valid for at least %n day", days);
 }
 
 } // namespace
@@ -191,6 +203,17 @@ Text troubleText(const Entry& entry)
         return trouble;
     }
     return trouble.isEmpty() ? Text::tr("Last known") : Text::tr("%1 (last known)").arg(trouble);
+}
+
+bool awaitsReload(const Entry& entry, const std::vector<BoardRow>& rows)
+{
+    const Place& own = entry.worst().place;
+    const auto replacesIt = [&own](const BoardRow& row) {
+        return isUnserved(row) && row.place.clusterId == own.clusterId && row.place.node == own.node
+               && row.place.role == own.role;
+    };
+    return std::ranges::any_of(entry.places, isUnserved)
+           || (own.file.isEmpty() && std::ranges::any_of(rows, replacesIt));
 }
 
 QStringList serversOf(const Entry& entry)
@@ -270,7 +293,7 @@ std::vector<Finding> findingsIn(const Entry& entry)
 {
     std::vector<Finding> findings;
     if (const auto& error = entry.worst().error) {
-        findings.push_back({Standing::Unknown, describe(*error)});
+        findings.push_back({Standing::Unknown, Text::sentences({error->message, error->cure})});
     }
     std::vector<Problem> problems;
     for (const BoardRow& row : entry.places) {
@@ -333,6 +356,8 @@ Headline headlineOf(std::vector<BoardRow> rows, TimePoint now, const SummaryScop
     if (!entries.empty()) {
         headline.details = Text::sentences(
             {summary.text,
+             hasOnlyDates(entries) ? Text::tr("Whether clients trust their chains is not verified")
+                                   : Text(),
              plain.isEmpty()
                  ? Text()
                  : Text::tr("No TLS certificates were found on %1").arg(Text::list(plain))});

@@ -27,6 +27,8 @@ struct Entry {
 [[nodiscard]] Text expiryText(const Entry& entry, TimePoint now);
 /// What is wrong apart from the expiry date, in a few words. Empty if nothing is.
 [[nodiscard]] Text troubleText(const Entry& entry);
+/// Whether the entry is a file that its service has not loaded, or what is served in its place.
+[[nodiscard]] bool awaitsReload(const Entry& entry, const std::vector<BoardRow>& rows);
 /// The hosts or endpoints that have it, each once.
 [[nodiscard]] QStringList serversOf(const Entry& entry);
 [[nodiscard]] Text servedByText(const Entry& entry); ///< counts them if they are many

@@ -305,10 +305,19 @@ BarActions BoardPage::rowActions()
     const bool hasWork =
         activeExchange(m_context, id) != nullptr || (dialog != nullptr && dialog->hasOutcome());
     const bool isDue = entry != nullptr && standingOf(*entry) >= certificate::Standing::Warning;
-    const ActionRank rank =
-        hasWork || (isDue && root == nullptr) ? ActionRank::Primary : ActionRank::Beside;
+    const bool needsRestart = isDue && !m_cluster.isEmpty()
+                              && activeExchange(m_context, id) == nullptr
+                              && awaitsReload(*entry, m_certificates.board()->rows);
+    const ActionRank rank = (hasWork || (isDue && root == nullptr)) && !needsRestart
+                                ? ActionRank::Primary
+                                : ActionRank::Beside;
     const bool canReplace = m_offer.canReplace || hasWork;
     BarActions actions;
+    if (needsRestart) {
+        actions.push_back({QStringLiteral("reloadButton"), tr("Restart all nodes…"),
+                           [this] { Q_EMIT linkChosen(QStringLiteral("restart")); },
+                           ActionRank::Primary});
+    }
     if (root != nullptr) {
         actions.push_back(
             {QStringLiteral("trustRootButton"), tr("Add as trusted CA…"),

@@ -70,6 +70,8 @@ void PoolTable::selectPoolOf(const ClusterId& cluster)
 void PoolTable::refresh()
 {
     const auto rows = poolRows(*m_controller.data(), m_controller.board(), m_controller.zone());
+    // The headline is about the first pool, so the chart follows when an import brings a new one.
+    const bool isFirstNew = !rows.empty() && m_model->find(rows.front().use.pool) == nullptr;
     m_model->setRows(rows);
     m_view->fitHeight(std::clamp(int(rows.size()), 1, kPoolRowsMax));
     const QString cluster = std::exchange(m_wanted, {}).value;
@@ -78,7 +80,7 @@ void PoolTable::refresh()
     });
     if (!cluster.isEmpty() && wanted != rows.end()) {
         m_view->selectId(wanted->use.pool);
-    } else if (chosen() == nullptr && !rows.empty()) {
+    } else if (isFirstNew || (chosen() == nullptr && !rows.empty())) {
         m_view->selectId(rows.front().use.pool);
     }
     onSelected();
@@ -110,14 +112,14 @@ void PoolTable::editPool()
 void PoolTable::askDeleteUsage()
 {
     const PoolRow* row = chosen();
-    const auto& data = m_controller.data();
-    if (row == nullptr || !data) {
+    const auto& usage = m_controller.data();
+    if (row == nullptr || !usage) {
         return;
     }
     const QString name = visibleText(row->use.title().translated());
     const bool isShared = usagePlace(m_context).startsWith(QLatin1String("postgres"));
-    const TextList risks = store::deletionRisks(data->sessions, data->denials, row->use.pool, name,
-                                                m_controller.zone(), isShared);
+    const TextList risks = store::deletionRisks(usage->sessions, usage->denials, row->use.pool,
+                                                name, m_controller.zone(), isShared);
     m_context.dialogs.confirm(
         {.title = tr("Delete the usage of %1").arg(name),
          .action = tr("Delete usage"),

@@ -21,7 +21,7 @@
 
 namespace quorate::ui {
 namespace {
-enum SideRow { CertificatesRow, MeteringRow, RunsRow, CleanupRow, ActivityRow, SideRowCount };
+enum SideRow { SideCertificates, SideMetering, SideRuns, SideCleanup, SideActivity, SideRowCount };
 } // namespace
 
 ClusterList::ClusterList(const UiContext& context, QWidget* parent)
@@ -282,16 +282,16 @@ void ClusterList::refreshWork()
         item->setData(Qt::AccessibleTextRole,
                       caption.isEmpty() ? text : text + QStringLiteral(", ") + caption);
     };
-    set(CertificatesRow, QStringLiteral("page:allCertificatesPane"), tr("Certificates"), {});
-    set(MeteringRow, QStringLiteral("page:meteringPane"), tr("Metering"), {});
-    set(RunsRow, QStringLiteral("runs"), tr("Runs"),
+    set(SideCertificates, QStringLiteral("page:allCertificatesPane"), tr("Certificates"), {});
+    set(SideMetering, QStringLiteral("page:meteringPane"), tr("Metering"), {});
+    set(SideRuns, QStringLiteral("runs"), tr("Runs"),
         runs == 0 ? QString() : tr("%1 active").arg(runs));
-    set(CleanupRow, QStringLiteral("cleanup"), tr("Pending cleanup"),
+    set(SideCleanup, QStringLiteral("cleanup"), tr("Pending cleanup"),
         debts == 0 ? QString() : tr("%1 open").arg(debts));
-    set(ActivityRow, QStringLiteral("activity"), tr("Activity"), {});
-    m_work->setRowHidden(CertificatesRow, m_context.certificates == nullptr);
-    m_work->setRowHidden(CleanupRow, debts == 0 && !m_work->item(CleanupRow)->isSelected());
-    for (const int row : {RunsRow, ActivityRow}) {
+    set(SideActivity, QStringLiteral("activity"), tr("Activity"), {});
+    m_work->setRowHidden(SideCertificates, m_context.certificates == nullptr);
+    m_work->setRowHidden(SideCleanup, debts == 0 && !m_work->item(SideCleanup)->isSelected());
+    for (const int row : {SideRuns, SideActivity}) {
         m_work->setRowHidden(row, m_clusters->count() == 0);
     }
     fitWork();

@@ -55,7 +55,8 @@ TEST(Listing, HostsWithTheSameCertificateShareAnEntryAndTheMostUrgentIsNamed)
     EXPECT_EQ(headlineOf(rows, kForged + std::chrono::days(7)).verdict.english(),
               text("The certificate shop has expired"));
     EXPECT_EQ(headlineOf({rows.front()}, kForged).verdict.english(),
-              text("All certificates are valid for at least 88 days"));
+              text("No certificate expires in the next 88 days"));
+    EXPECT_TRUE(headlineOf({rows.front()}, kForged).details.english().contains(u"is not verified"));
     EXPECT_EQ(headlineOf({rows.front()}, kForged, {.days = 100}).standing, Standing::Warning);
 }
 
@@ -70,6 +71,21 @@ TEST(Listing, AHostThatStopsAnsweringTakesTheAllClearFromItsCertificate)
     EXPECT_EQ(troubleText(entries.front()).english(), text("Not checked"));
     EXPECT_EQ(headlineOf(rows, kForged).standing, Standing::Unknown);
     EXPECT_EQ(headlineOf(before, kForged, {.waiting = 1}).standing, Standing::Unknown);
+}
+
+TEST(Listing, WhatIsServedInPlaceOfARenewedFileComesFirstAndAwaitsAReload)
+{
+    BoardRow renewed = fileOn("lb-1", lastingFor(264));
+    renewed.place.file = text("/etc/tls.pem");
+    const BoardRow served = fileOn("lb-1", lastingFor(6));
+    EXPECT_FALSE(awaitsReload(entriesOf({renewed, served}, kForged).front(), {renewed, served}));
+    renewed.problems.push_back({kNotServed, {}, {}});
+    const std::vector rows{renewed, served};
+    EXPECT_EQ(headlineOf(rows, kForged).verdict.english(),
+              text("The certificate shop expires in 6 days"));
+    for (const Entry& entry : entriesOf(rows, kForged)) {
+        EXPECT_TRUE(awaitsReload(entry, rows));
+    }
 }
 
 TEST(Listing, AClusterWithoutTlsIsMentionedButNotListed)

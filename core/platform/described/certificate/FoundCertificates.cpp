@@ -102,8 +102,20 @@ certificate::Chain chainIn(const Answer& answer)
     return answer.ok ? certificate::readBundle(answer.text).certificates : certificate::Chain();
 }
 
+/// A certificate that a listener still presents, although its file holds one that lasts longer.
+struct StaleCertificate {
+    QString url{};
+    QString use{};
+    QByteArray pem{};
+};
+
+struct ServedFiles {
+    HostFiles files{};
+    std::vector<StaleCertificate> stale{};
+};
+
 void compareWithServed(HostFile& file, const HostFiles& all, const QString& url,
-                       const Answer& answer)
+                       const Answer& answer, std::vector<StaleCertificate>& stale)
 {
     if (answer.status == kOtherHost) {
         return;
@@ -129,11 +141,14 @@ void compareWithServed(HostFile& file, const HostFiles& all, const QString& url,
                       "The file is older than the certificate that %1 serves (expiry date %2)"))
                  .arg(url, toIso(shown.notAfter).section(u'T', 0, 0)),
              Text::tr("If the file is correct, reload the service")});
+        if (shown.notAfter < file.leaf()->notAfter) {
+            stale.push_back({url, file.uses.join(QStringLiteral(", ")), answer.text});
+        }
     }
 }
 
-Async<HostFiles> withServed(Hosts& hosts, const NodeId& node, const HostFiles& files,
-                            const std::stop_token& stop)
+Async<ServedFiles> withServed(Hosts& hosts, const NodeId& node, const HostFiles& files,
+                              const std::stop_token& stop)
 {
     QByteArrayList commands;
     std::vector<std::pair<std::size_t, QString>> asked;
@@ -149,17 +164,32 @@ Async<HostFiles> withServed(Hosts& hosts, const NodeId& node, const HostFiles& f
         }
     }
     return andThen(answersTo(hosts, node, commands, stop),
-                   [files, asked](const std::vector<Answer>& answers) -> Result<HostFiles> {
-                       HostFiles compared = files;
+                   [files, asked](const std::vector<Answer>& answers) -> Result<ServedFiles> {
+                       ServedFiles compared{.files = files};
                        auto answer = answers.begin();
                        for (const auto& [at, url] : asked) {
-                           compareWithServed(compared[at], files, url, *answer++);
+                           compareWithServed(compared.files[at], files, url, *answer++,
+                                             compared.stale);
                        }
                        return compared;
                    });
 }
 
-/// Adds a problem to the site of each file that is not the one being served.
+CertificateSite siteOfStale(const NodeId& node, const StaleCertificate& stale, std::size_t number)
+{
+    CertificateSite site{.place = certificate::labelledPlace(
+                             Text::tr("%1 on %2").arg(visibleText(stale.url), node.value)),
+                         .known = stale.pem};
+    // One listener may have several, and a row is known by its endpoint.
+    site.place.endpoint += number == 0 ? QString() : QStringLiteral(" (%1)").arg(number + 1);
+    site.place.role = visibleText(stale.use);
+    site.place.node = node.value;
+    site.place.isPublic = false;
+    return site;
+}
+
+/// Adds a problem to the site of each file that is not the one being served, and a site for what is
+/// served instead if that expires first.
 Async<std::vector<CertificateSite>> withUnserved(Hosts& hosts, const NodeId& node,
                                                  const std::vector<CertificateSite>& sites,
                                                  const std::stop_token& stop)
@@ -173,12 +203,17 @@ Async<std::vector<CertificateSite>> withUnserved(Hosts& hosts, const NodeId& nod
         }
     }
     return hosts.then<std::vector<CertificateSite>>(
-        withServed(hosts, node, files, stop), [sites, labelOf](const Result<HostFiles>& compared) {
+        withServed(hosts, node, files, stop),
+        [node, sites, labelOf](const Result<ServedFiles>& compared) {
+            const ServedFiles served = compared.value_or(ServedFiles());
             std::vector<CertificateSite> marked = sites;
-            for (const HostFile& file : compared.value_or(HostFiles())) {
+            for (const HostFile& file : served.files) {
                 if (file.isUnloaded()) {
                     std::ranges::find(marked, file.label(), labelOf)->problems = file.problems;
                 }
+            }
+            for (const StaleCertificate& stale : served.stale) {
+                marked.push_back(siteOfStale(node, stale, marked.size() - sites.size()));
             }
             return marked;
         });
@@ -347,17 +382,18 @@ Async<HostFiles> readFoundFiles(Hosts& hosts, const NodeId& node)
         commands.append("q_file_certificates " + shellQuote(file.path));
         commands.append("q_previous_certificates " + shellQuote(file.path));
     }
-    return andThen(answersTo(hosts, node, commands, {}),
-                   [&hosts, node, found](const std::vector<Answer>& answers) {
-                       HostFiles files = found;
-                       auto answer = answers.begin();
-                       for (HostFile& file : files) {
-                           file.certificates = chainIn(*answer++);
-                           file.savedIn = QString::fromUtf8(answer->text).section(u'\n', 0, 0);
-                           file.previous = chainIn(*answer++);
-                       }
-                       return withServed(hosts, node, files, {});
-                   });
+    return andThen(answersTo(hosts, node, commands, {}), [&hosts, node, found](
+                                                             const std::vector<Answer>& answers) {
+        HostFiles files = found;
+        auto answer = answers.begin();
+        for (HostFile& file : files) {
+            file.certificates = chainIn(*answer++);
+            file.savedIn = QString::fromUtf8(answer->text).section(u'\n', 0, 0);
+            file.previous = chainIn(*answer++);
+        }
+        return andThen(withServed(hosts, node, files, {}),
+                       [](const ServedFiles& served) -> Result<HostFiles> { return served.files; });
+    });
 }
 
 Async<std::vector<CertificateSite>> foundSites(Hosts& hosts, const NodeId& node,
