@@ -196,7 +196,7 @@ Text expiryText(const Entry& entry, TimePoint now)
 
 Text troubleText(const Entry& entry)
 {
-    const Text trouble = currentTrouble(entry);
+    Text trouble = currentTrouble(entry);
     const bool isOld = std::ranges::any_of(
         entry.places, [](const BoardRow& row) { return lastKnownOf(row) != nullptr; });
     if (!isOld || entry.status == RowStatus::Unchecked) {

@@ -3,9 +3,9 @@
 
 #include "core/service/cluster/ClusterService.h"
 
-#include <functional>
+#include <QWidget>
 
-class QWidget;
+#include <functional>
 
 namespace quorate::ui {
 

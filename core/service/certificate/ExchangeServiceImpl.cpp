@@ -87,6 +87,7 @@ ExchangeServiceImpl::ExchangeServiceImpl(Context& context, ClusterRegistry& clus
     , m_upgrades(upgrades)
     , m_runs(runs)
 {
+    // Any run may have changed what is served, because a restart loads a renewed file.
     connect(&runs, &RunService::runChanged, this,
             [this, working = std::set<RunId>()](const RunId& id) mutable {
                 const RunViewPtr view = m_runs.view(id);
@@ -94,7 +95,9 @@ ExchangeServiceImpl::ExchangeServiceImpl(Context& context, ClusterRegistry& clus
                     working.insert(id);
                 } else if (const auto plan =
                                working.erase(id) > 0 ? m_runs.planOf(id) : std::nullopt;
-                           plan && plan->parameters.contains(kReplacementParameter)) {
+                           plan
+                           && (!view || run::isEnded(view->phase)
+                               || plan->parameters.contains(kReplacementParameter))) {
                     m_certificates.rescan();
                 }
             });

@@ -90,12 +90,13 @@ std::optional<run::RunView> withoutDroppedSteps(const run::RunView& view)
     }
     run::RunView reached = view;
     bool isPassed = false; // a later step was done
-    for (auto step = reached.steps.rbegin(); step != reached.steps.rend(); ++step) {
-        isPassed = isPassed || step->state == run::StepState::Done;
-        const bool wasNotNeeded = step->node ? finished.contains(*step->node) : isPassed;
-        if (step->state == run::StepState::Skipped && !wasNotNeeded) {
-            step->state = run::StepState::Planned;
-            step->startedAt.reset();
+    for (std::size_t left = reached.steps.size(); left > 0; --left) {
+        run::StepView& step = reached.steps[left - 1];
+        isPassed = isPassed || step.state == run::StepState::Done;
+        const bool wasNotNeeded = step.node ? finished.contains(*step.node) : isPassed;
+        if (step.state == run::StepState::Skipped && !wasNotNeeded) {
+            step.state = run::StepState::Planned;
+            step.startedAt.reset();
         }
     }
     return reached;

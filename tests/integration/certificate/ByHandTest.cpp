@@ -5,6 +5,7 @@
 #include "core/certificate/Summary.h"
 #include "core/service/certificate/CertificateServiceImpl.h"
 #include "core/service/certificate/ExchangeServiceImpl.h"
+#include "tests/fixtures/FixtureRuns.h"
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/integration/certificate/RealServers.h"
 #include "tests/support/Canary.h"
@@ -70,6 +71,19 @@ protected:
     ExchangeServiceImpl exchanges{context, clusters, certificates, requests, upgrades, runs};
     quint16 port = test::freePort();
 };
+
+TEST_F(ByHand, TheEndOfAnyRunOutdatesTheBoard)
+{
+    ASSERT_TRUE(test::waitFor(certificates.look()));
+    run::RunView view = fixtures::runAtNodeTwo();
+    runs.plans[view.id] = {};
+    runs.add(view);
+    runs.update(view);
+    EXPECT_EQ(certificates.board()->waiting, 0);
+    view.phase = run::RunPhase::Succeeded;
+    runs.update(view);
+    EXPECT_GT(certificates.board()->waiting, 0);
+}
 
 TEST_F(ByHand, TheFilesAreReadyAndTheEndpointsWatchedUntilTheyServeIt)
 {

@@ -4,6 +4,7 @@
 #include "tests/fixtures/FixtureRuns.h"
 #include "tests/unit/certificate/Forge.h"
 
+#include <QCoreApplication>
 #include <QDropEvent>
 #include <QMimeData>
 

@@ -29,7 +29,7 @@ struct ProgressLine {
 
 /// Of a large cluster, only the nodes that `nodeProgress` names. `status` may be null.
 [[nodiscard]] std::vector<ProgressLine>
-progressLines(const run::RunView& view, const service::ClusterStatus* status, TimePoint now);
+progressLines(const run::RunView& recorded, const service::ClusterStatus* status, TimePoint now);
 /// Gives the table its model, and paints the stages as bars.
 [[nodiscard]] SnapshotTableModel<ProgressLine>* setUpProgressTable(const Theme& theme,
                                                                    TableView& table);

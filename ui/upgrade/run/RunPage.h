@@ -48,7 +48,7 @@ private:
     [[nodiscard]] bool canRollBack(const run::RunView& view);
     void planAgain();
     void continueToPlan(const run::RunView& view);
-    void offer(const run::CommandOffer& offer);
+    void offer(const run::CommandOffer& chosen);
     void sendValue();
     void send(const RunId& id, run::RunCommand command, const QString& check = {});
     void confirmRestored();

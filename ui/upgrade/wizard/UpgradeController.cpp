@@ -21,7 +21,6 @@ constexpr QLatin1String kUsersCutOff("users-cut-off");
 
 } // namespace
 
-using procedure::CheckOutcome;
 using procedure::CheckResult;
 
 UpgradeController::UpgradeController(const UiContext& context, service::ClusterService& cluster,
@@ -379,10 +378,10 @@ void UpgradeController::goOn()
         return;
     }
     m_page = *next;
-    if (m_page == Page::Plan) {
-        makePlan();
-    } else if (m_page == Page::Staging) {
-        enterStaging();
+    switch (m_page) {
+    case Page::Plan: makePlan(); break;
+    case Page::Staging: enterStaging(); break;
+    default: break;
     }
     Q_EMIT changed();
 }
