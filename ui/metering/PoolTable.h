@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/Ids.h"
 #include "ui/context/UiContext.h"
 #include "ui/metering/MeteringController.h"
 #include "ui/metering/UsageTables.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/metering/UsageDetails.h"
 
+#include "core/service/cluster/ClusterRegistry.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/FlowLayout.h"
