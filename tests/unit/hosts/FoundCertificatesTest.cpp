@@ -16,10 +16,11 @@ title: X
 rules: [{at-least: 1}]
 poll: {answers: {a: {run: 'true'}}, jq: '{ready: .a.ok}'}
 discover:
-  answers: {folder: {run: 'printf %s "$HOST"'}, url: {run: 'cat "$HOST/url"'}}
+  answers: {folder: {run: 'printf %s "$HOST"'}, url: {run: 'cat "$HOST/url"'},
+            listener: {run: 'cat "$HOST/url" || cat "$HOST/listener"'}}
   jq: |
     {found: true, certificates: [{use: ("server", "peer"), file: "\(.folder.text)/tls.pem",
-                                  key: "\(.folder.text)/tls.pem", served: [.url | select(.ok).text]},
+                                  key: "\(.folder.text)/tls.pem", served: [.listener | select(.ok).text]},
                                  (.url | select(.ok) | {use: "server", endpoint: .text})]}
 )yaml";
 
@@ -114,6 +115,7 @@ TEST_F(FoundCertificates, ShowAFileThatIsNewerThanWhatIsServed)
     write("b/tls.pem", identity.certificate.toPem());
     const auto found = sites();
     EXPECT_TRUE(found.at(0).problems.at(0).text.english().startsWith(u"The file is newer"));
+    EXPECT_EQ(found.size(), 4U) << "an endpoint that is listed anyway is not added again";
     EXPECT_TRUE(found.at(2).problems.empty());
     const TimePoint now = SystemClock().now();
     const auto row = certificate::boardRow(
@@ -122,6 +124,20 @@ TEST_F(FoundCertificates, ShowAFileThatIsNewerThanWhatIsServed)
                    .problems = found[0].problems}},
         {}, now);
     EXPECT_EQ(certificate::summarize({row}, now).standing(), certificate::Standing::Warning);
+}
+
+TEST_F(FoundCertificates, IncludeWhatIsStillServedInPlaceOfARenewedFile)
+{
+    const test::FakeServer server(identity);
+    write("a/listener", server.url({}).toEncoded());
+    write("b/listener", server.url({}).toEncoded());
+    write("a/tls.pem", authority.issue({.toDays = 300}).certificate.toPem());
+    write("b/tls.pem", identity.certificate.toPem());
+    const auto found = sites();
+    ASSERT_EQ(found.size(), 3U);
+    EXPECT_EQ(found[1].place.node, found[0].place.node);
+    EXPECT_EQ(certificate::readBundle(found[1].known).certificates.at(0),
+              certificate::readBundle(identity.certificate.toPem()).certificates.at(0));
 }
 
 TEST_F(FoundCertificates, AreStagedPrivatelyWithTheHostsOwnKeyAndForARollback)

@@ -213,7 +213,10 @@ Async<std::vector<CertificateSite>> withUnserved(Hosts& hosts, const NodeId& nod
                 }
             }
             for (const StaleCertificate& stale : served.stale) {
-                marked.push_back(siteOfStale(node, stale, marked.size() - sites.size()));
+                CertificateSite site = siteOfStale(node, stale, marked.size() - sites.size());
+                if (std::ranges::count(sites, site.place.label, labelOf) == 0) {
+                    marked.push_back(std::move(site));
+                }
             }
             return marked;
         });
