@@ -6,6 +6,8 @@
 namespace quorate::run {
 
 inline constexpr QLatin1String kMissingItem("missing:"); ///< followed by the item, a check's ID
+/// A variable of the checks. Those that get the same value may share what they list.
+inline constexpr QLatin1String kCheckRound("check_round");
 
 /// Whether an operator may override this check. The quorum rule cannot be overridden.
 [[nodiscard]] bool isOverridable(const QString& check);

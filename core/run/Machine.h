@@ -44,6 +44,9 @@ struct Inspect {
     procedure::InspectionRequest request;
     int serial = 0;
     Millis after{0};
+    /// If not empty: this host and those that are asked next, all long before their turn. The
+    /// driver may inspect them at the same time.
+    std::vector<NodeId> survey{};
     bool operator==(const Inspect&) const = default;
 };
 /// Repeats the admission of a scheduled run. Answered by event::Inspected, with the checks that

@@ -8,6 +8,7 @@ quorate_library(NAME runner
     run/Runner.cpp
     run/Runner.h
     run/RunPolls.cpp
+    run/Survey.cpp
     team/RecordOf.cpp
     team/RunPublisher.cpp
   LINKS quorate::run quorate::procedure quorate::platform Qt6::Network)

@@ -98,8 +98,8 @@ procedure::InspectionRequest inspectionOfDone(const procedure::Plan& plan, const
 
 } // namespace
 
-/// An outage, or an upgrade from a repository, begins only if all of its nodes can come back.
-std::vector<NodeId> Inspector::nodesAtStake() const
+/// An outage begins only if all of its nodes can come back.
+std::vector<NodeId> Inspector::nodesToDisturb() const
 {
     const int last = beginsOutage(m_plan, m_state, m_state.current)
                          ? endOfWork(m_plan, m_state.current)
@@ -108,11 +108,32 @@ std::vector<NodeId> Inspector::nodesAtStake() const
     for (int index = m_state.current; index <= last; ++index) {
         std::ranges::move(disturbedBy(m_plan, index), std::back_inserter(nodes));
     }
-    if (!nodes.empty() && downloadsVersion(m_plan) && !m_state.batch.isOpen
-        && !hasDisturbedAny(m_plan, m_state)) {
-        nodes.insert(nodes.begin(), m_plan.order.rbegin(), m_plan.order.rend());
-    }
     return nodes;
+}
+
+/// The hosts that try a downloaded version before the first one is disturbed, the last one first.
+std::vector<NodeId> Inspector::nodesToTry() const
+{
+    if (!downloadsVersion(m_plan) || m_state.batch.isOpen || nodesToDisturb().empty()
+        || hasDisturbedAny(m_plan, m_state)) {
+        return {};
+    }
+    return {m_plan.order.rbegin(), m_plan.order.rend()};
+}
+
+std::vector<NodeId> Inspector::survey() const
+{
+    const std::vector<NodeId> next = nodesToDisturb();
+    std::vector<NodeId> nodes = nodesToTry();
+    std::erase_if(nodes, [&](const NodeId& node) {
+        return clearedAt(node) >= 0 || std::ranges::count(next, node) > 0;
+    });
+    return std::ranges::count(nodes, m_watch.asked) > 0 ? nodes : std::vector<NodeId>();
+}
+
+int Inspector::clearedAt(const NodeId& node) const
+{
+    return m_watch.hosts.contains(node) ? m_watch.hosts.at(node).clearedAt : -1;
 }
 
 bool Inspector::inspectsBefore()
@@ -124,9 +145,10 @@ bool Inspector::inspectsBefore()
     // Half-done work would fail checks that the remaining steps are about to satisfy.
     const bool isMidway =
         m_state.nodeOut || !m_state.nodesDown.empty() || m_state.phase == RunPhase::Cancelling;
-    for (const NodeId& node : nodesAtStake()) {
-        const int clearedAt = m_watch.hosts.contains(node) ? m_watch.hosts.at(node).clearedAt : -1;
-        if (reboots ? clearedAt != m_state.current : clearedAt < 0 && !isMidway) {
+    std::vector<NodeId> nodes = nodesToTry();
+    std::ranges::move(nodesToDisturb(), std::back_inserter(nodes));
+    for (const NodeId& node : nodes) {
+        if (reboots ? clearedAt(node) != m_state.current : clearedAt(node) < 0 && !isMidway) {
             inspectBefore(node);
             return true;
         }
@@ -249,7 +271,7 @@ void Inspector::ask(Millis after)
         isBack ? inspectionOfDone(m_plan, m_state, m_watch.asked)
                : inspectionFrom(m_plan, m_watch.asked, m_state.current);
     request.moment = isBack && unprovedRepairs().isEmpty() ? Moment::After : Moment::Before;
-    m_flow.request(effect::Inspect{std::move(request), m_state.serial, after});
+    m_flow.request(effect::Inspect{std::move(request), m_state.serial, after, survey()});
 }
 
 void Inspector::judge(const Result<procedure::Inspection>& answer)

@@ -24,7 +24,10 @@ private:
     using Results = std::vector<procedure::CheckResult>;
     using Moment = procedure::InspectionRequest::Moment;
 
-    [[nodiscard]] std::vector<NodeId> nodesAtStake() const;
+    [[nodiscard]] std::vector<NodeId> nodesToDisturb() const;
+    [[nodiscard]] std::vector<NodeId> nodesToTry() const;
+    [[nodiscard]] std::vector<NodeId> survey() const; ///< see effect::Inspect
+    [[nodiscard]] int clearedAt(const NodeId& node) const;
     [[nodiscard]] bool hasWorkLeft(const NodeId& node) const;
     [[nodiscard]] bool awaitsCleanup(const NodeId& node) const;
     [[nodiscard]] QStringList unprovedRepairs() const;

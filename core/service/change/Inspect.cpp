@@ -75,7 +75,7 @@ Async<CheckResults> inspectPlan(Context& context, ClusterService& cluster,
     std::vector<procedure::InspectionRequest> requests;
     for (const NodeId& node : run::nodesToInspect(plan)) {
         requests.push_back(run::inspectionRequest(plan, node));
-        requests.back().variables[QStringLiteral("check_round")] = round;
+        requests.back().variables[run::kCheckRound] = round;
         if (procedure::createsCluster(plan.purpose)) {
             requests.back().variables[QStringLiteral("ssh_aliases")] =
                 sshAliasLines(*cluster.status()->snapshot);

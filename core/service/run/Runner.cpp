@@ -288,6 +288,9 @@ bool Runner::feed(run::EventBody body)
                          && isRoutine(happened.body, m_state, transition.state);
     m_state = std::move(transition.state);
     const bool accepted = transition.accepted;
+    if (m_state.phase == run::RunPhase::Paused) {
+        m_survey.forget();
+    }
     if (noticeGap()) { // a gap during the journal write: drop these effects
         return accepted;
     }
@@ -396,6 +399,7 @@ bool Runner::noticeGap()
     m_stop = std::stop_source();
     m_wakeAt.reset();
     m_polls->forget();
+    m_survey.forget();
     if ((m_state.phase != run::RunPhase::Paused || m_state.schedule) && !m_state.live.overlay) {
         feed(run::event::Resumed{m_driver});
         return true;
@@ -504,8 +508,11 @@ void Runner::start(const run::effect::Probe& effect)
 void Runner::start(const run::effect::Inspect& effect)
 {
     later(effect.after, [this, effect] {
-        whenAnswered(m_inspect ? m_inspect(effect.request, m_stop.get_token())
-                               : ready<procedure::Inspection>(fail(cancelledError())),
+        const auto inspect = [this](const procedure::InspectionRequest& request) {
+            return m_inspect ? m_inspect(request, m_stop.get_token())
+                             : ready<procedure::Inspection>(fail(cancelledError()));
+        };
+        whenAnswered(m_survey.answer(effect, m_plan, m_state.current, inspect),
                      [this, serial = effect.serial](Result<procedure::Inspection> answer) {
                          feed(run::event::Inspected{serial, std::move(answer)});
                      });

@@ -7,6 +7,7 @@
 #include "core/run/Journal.h"
 #include "core/run/Machine.h"
 #include "core/run/Replay.h"
+#include "core/service/run/Survey.h"
 
 #include <QObject>
 
@@ -139,6 +140,7 @@ private:
     std::optional<Package> m_package;
     QString m_home;
     Inspect m_inspect;
+    Survey m_survey;
     Admit m_admit;
     procedure::Plan m_plan;
     QString m_planHash;

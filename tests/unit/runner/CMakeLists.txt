@@ -7,6 +7,7 @@ quorate_test(NAME runner_unit IN engine_tests LABEL unit PLACES 2
     ProbeTest.cpp
     RunnerTest.cpp
     SleepyRunTest.cpp
+    SurveyTest.cpp
   LINKS quorate::runner quorate::simulate)
 quorate_test(NAME node_act_unit IN service_tests LABEL unit
   SOURCES

@@ -11,7 +11,7 @@ class ProbedRun : public RunnerTest, public platform::ClientProbes {
 protected:
     using Attempts = std::vector<platform::ClientAttempt>;
 
-    [[nodiscard]] Text title() const override { return u"Reads"_qs; }
+    [[nodiscard]] Text title() const override { return u"Reads"_s; }
     Async<Attempts> collect(const NodeId& source, bool isLast) override
     {
         EXPECT_TRUE(isLast || runner->state().nodeOut != source);
@@ -19,14 +19,14 @@ protected:
         return isServed
                    ? ready<Attempts>(Attempts{{from, askedAt, *isServed, source,
                                                *isServed ? Text() : reason, *isServed || hasData}})
-                   : ready<Attempts>(fail(ErrorKind::Transport, u"lost"_qs, u"Lost"_qs));
+                   : ready<Attempts>(fail(ErrorKind::Transport, u"lost"_s, u"Lost"_s));
     }
     /// Disturbs the probe once a node is out. Returns the sentence as the journal has it.
     std::string sentenceAfter(std::optional<bool> result, Millis duration, Millis gapBefore = {})
     {
         platform.probes = this;
         runner = make();
-        EXPECT_TRUE(runner->start({}, u"op"_qs));
+        EXPECT_TRUE(runner->start({}, u"op"_s));
         drive(*runner, [this] { return runner->state().nodeOut && askedAt == time.clock.now(); });
         if (gapBefore > Millis(0)) {
             isServed.reset();
@@ -67,13 +67,13 @@ TEST_F(ProbedRun, AGapDoesNotDenyAnInterruption)
 
 TEST_F(ProbedRun, AFailureHasItsReason)
 {
-    reason = u"No primary"_qs;
+    reason = u"No primary"_s;
     EXPECT_THAT(sentenceAfter(false, Seconds(4)), testing::HasSubstr("Last failure: No primary."));
 }
 
 TEST_F(ProbedRun, EvenOneStarvedAttemptIsNeitherServedNorAnInterruption)
 {
-    reason = u"Too busy"_qs;
+    reason = u"Too busy"_s;
     hasData = false;
     EXPECT_THAT(
         sentenceAfter(false, Seconds(1)),
@@ -103,9 +103,9 @@ protected:
     {
         platform.probes = this;
         runner = make();
-        ASSERT_TRUE(runner->start({}, u"op"_qs));
+        ASSERT_TRUE(runner->start({}, u"op"_s));
         drive(*runner, [this] { return runner->state().nodeOut.has_value(); });
-        ASSERT_TRUE(runner->command(run::RunCommand::Pause, u"op"_qs));
+        ASSERT_TRUE(runner->command(run::RunCommand::Pause, u"op"_s));
         drive(*runner);
         ASSERT_EQ(runner->view().pausedAt, time.clock.now());
     }
@@ -167,7 +167,7 @@ TEST_F(PausedProbedRun, WithoutADriverAnOutageIsToldAsPastUntilTheClusterIsPolle
 TEST(Unserved, WeighsTheProbeAgainstTheVerdict)
 {
     const auto at = [](int seconds) { return TimePoint(Seconds(seconds)); };
-    const NodeId source{u"a"_qs};
+    const NodeId source{u"a"_s};
     quorum::Assessment verdict{.oldestInput = at(58)};
     const auto isOutage = [&](const std::vector<run::ProbeSpan>& spans) {
         run::RunView view;
@@ -205,7 +205,7 @@ TEST_F(PausedProbedRun, SavesItsResultsBeforeItReleasesTheLease)
 TEST_F(PausedProbedRun, SavesItsResultsBeforeAHandOver)
 {
     probe(false, Seconds(4));
-    ASSERT_TRUE(runner->command(run::RunCommand::HandOver, u"op"_qs));
+    ASSERT_TRUE(runner->command(run::RunCommand::HandOver, u"op"_s));
     EXPECT_GT(journalledInterruption(), Seconds(3));
 }
 
@@ -221,7 +221,7 @@ TEST(ProbeRecord, LateResultsFillAGap)
 TEST_F(ProbedRun, WithoutAProbeNothingIsClaimed)
 {
     runner = make();
-    ASSERT_TRUE(runner->start({}, u"op"_qs));
+    ASSERT_TRUE(runner->start({}, u"op"_s));
     drive(*runner);
     EXPECT_TRUE(run::availabilityJson(runner->view(), time.clock.now()).isNull());
 }
@@ -231,7 +231,7 @@ TEST(Availability, AnInterruptedRunHasNoResultsOnTheWay)
     const auto at = [](int seconds) { return TimePoint(Seconds(seconds)); };
     run::RunView view;
     view.startedAt = at(0);
-    view.probe = {u"Reads"_qs, {{at(0), at(5)}}};
+    view.probe = {u"Reads"_s, {{at(0), at(5)}}};
     view.gaps = {{at(5)}};
     EXPECT_EQ(run::availabilityOf(view, at(22)).unwatched, Seconds(17));
 }
@@ -240,7 +240,7 @@ TEST(Availability, AnInterruptedRunHasNoResultsOnTheWay)
 std::string sentenceFor(const std::string& seconds, Millis gap)
 {
     run::RunView view;
-    view.probe.title = u"Reads"_qs;
+    view.probe.title = u"Reads"_s;
     TimePoint at{};
     view.startedAt = at;
     for (const char second : seconds) {
