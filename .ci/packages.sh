@@ -10,14 +10,16 @@ as_root() {
   if ((EUID == 0)); then "$@"; else sudo "$@"; fi
 }
 
+# A name also counts as installed if another package provides it, as qt6-base-dev does for libqt6opengl6-dev from Debian 13 on.
 missing_packages() {
   local there name
-  # It fails when it does not know one of them, which is what we ask.
-  there=" $(dpkg-query -W -f='${Package}:${db:Status-Abbrev}' "$@" 2>/dev/null || true)"
+  there=" $(dpkg-query -W -f='${db:Status-Abbrev} ${Package} ${Provides}\n' | sed -n 's/^[ih]i //p' | tr ',\n' '  ')"
   for name in "$@"; do
-    [[ $there == *" $name:ii"* ]] || printf '%s\n' "$name"
+    [[ $there == *" $name "* ]] || printf '%s\n' "$name"
   done
 }
+
+postgresql_clusters() { compgen -G '/etc/postgresql/*/main' || true; }
 
 is_installed() { [[ -z $(missing_packages "$1") ]]; }
 
@@ -51,27 +53,26 @@ POLICY
 
 # Installs what is not there yet; touches neither the network nor sudo when nothing is missing.
 install_packages() {
-  if ! command -v dpkg-query >/dev/null; then
-    say "This is not Debian: please install what docs/dependencies.md lists yourself"
-    return
-  fi
-  local missing entry absent=() cluster='' status=0
+  command -v apt-get >/dev/null || return 0 # configuring names what is missing
+  local missing entry absent=() clusters cluster status=0
   mapfile -t missing < <(missing_packages "$@")
   ((${#missing[@]} > 0)) || return 0
   ((EUID == 0)) || command -v sudo >/dev/null || die "these packages are missing, and there is no sudo: ${missing[*]}"
   for entry in "${unwanted_services[@]}"; do
     is_installed "${entry%:*}" || absent+=("$entry")
   done
-  [[ -e /etc/postgresql/15/main ]] || cluster=/etc/postgresql/15/main
+  clusters=$(postgresql_clusters)
   say "Installing ${#missing[@]} packages: ${missing[*]}"
   as_root env DEBIAN_FRONTEND=noninteractive apt-get update -qq
   apt_install "${absent[*]#*:}" "${missing[@]}" || status=$?
   for entry in "${absent[@]}"; do
     [[ ! -e /etc/init.d/${entry#*:} ]] || disable_service "${entry#*:}"
   done
-  if [[ -d $cluster ]]; then # a PostgreSQL service that was there before would start the new cluster
-    as_root pg_ctlcluster 15 main stop 2>/dev/null || true
+  for cluster in $(postgresql_clusters); do
+    # A PostgreSQL service that was there before would start the new cluster.
+    [[ $clusters != *"$cluster"* ]] || continue
+    as_root pg_ctlcluster "$(basename "${cluster%/main}")" main stop 2>/dev/null || true
     echo manual | as_root tee "$cluster/start.conf" >/dev/null
-  fi
+  done
   return "$status"
 }

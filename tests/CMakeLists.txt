@@ -3,7 +3,6 @@
 # options of their own and are added by the root.
 set_property(DIRECTORY PROPERTY QUORATE_FOR_TESTS ON)
 set(quorate_sources_per_unit 8) # so that a changed test compiles in seconds
-find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 
 add_subdirectory(support)
 

@@ -27,9 +27,5 @@ quorate_library(NAME report
   PRIVATE_LINKS quorate::system LibArchive::LibArchive OpenSSL::Crypto haru::haru)
 
 # PDF reports embed DejaVu Sans. It is compiled in, so that a server needs no fonts.
-find_path(QUORATE_FONT_DIR DejaVuSans.ttf REQUIRED
-  PATHS /usr/share/fonts /usr/local/share/fonts /Library/Fonts $ENV{HOME}/Library/Fonts
-  PATH_SUFFIXES truetype/dejavu dejavu-sans-fonts dejavu TTF
-  DOC "Folder with DejaVuSans.ttf, DejaVuSans-Bold.ttf and DejaVuSansMono.ttf (Debian: fonts-dejavu-core)")
 qt_add_resources(quorate_report quorate_fonts PREFIX /quorate/fonts BASE ${QUORATE_FONT_DIR}
   FILES ${QUORATE_FONT_DIR}/DejaVuSans.ttf ${QUORATE_FONT_DIR}/DejaVuSans-Bold.ttf ${QUORATE_FONT_DIR}/DejaVuSansMono.ttf)

@@ -1,7 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-find_path(QUORATE_PROTOZERO_INCLUDE protozero/pbf_reader.hpp REQUIRED) # headers only
-add_library(protozero::protozero INTERFACE IMPORTED GLOBAL)
-set_target_properties(protozero::protozero PROPERTIES INTERFACE_INCLUDE_DIRECTORIES ${QUORATE_PROTOZERO_INCLUDE})
 quorate_library(NAME platform_kubernetes
   SOURCES
     act/Acts.cpp
