@@ -5,6 +5,9 @@
 #include "core/certificate/Pem.h"
 #include "core/certificate/Reader.h"
 
+#include <QFile>
+#include <QLibraryInfo>
+
 #include <openssl/err.h>
 #include <openssl/ocsp.h>
 #include <openssl/pem.h>
@@ -312,7 +315,13 @@ Bundle Reader::take()
     return std::move(m_bundle);
 }
 
-OldCiphers oldCiphers() { return OldCiphers(OSSL_PROVIDER_try_load(nullptr, "legacy", 1)); }
+OldCiphers oldCiphers()
+{
+    // The Linux archive brings its own OpenSSL, which the system's module may not suit.
+    const QString bundled = QLibraryInfo::path(QLibraryInfo::PluginsPath) + u"/openssl/legacy.so"_s;
+    const QByteArray module = QFile::exists(bundled) ? QFile::encodeName(bundled) : "legacy";
+    return OldCiphers(OSSL_PROVIDER_try_load(nullptr, module.constData(), 1));
+}
 
 bool Reader::spend(qint64 rounds, bool isKey)
 {

@@ -6,7 +6,6 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QFile>
-#include <QSslConfiguration>
 #include <QThread>
 #include <QThreadPool>
 #include <QtEndian>
@@ -83,7 +82,7 @@ X509_STORE* systemStore()
             X509_get_default_cert_dir_env(), QString::fromLocal8Bit(X509_get_default_cert_dir()));
         const QStringList named = QDir(folder).entryList({QStringLiteral("????????.0")});
         if (named.isEmpty()) {
-            return storeOf(QSslConfiguration::systemCaCertificates());
+            return storeOf(systemAuthorities());
         }
         StorePtr found = storeOf({});
         X509_STORE_load_path(found.get(), QFile::encodeName(folder).constData());

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/net/TrustStore.h"
 
+#include "core/os/Os.h"
+
 #include <QCryptographicHash>
 #include <QHostAddress>
+#include <QSslConfiguration>
 #include <QSslKey>
 #include <QUrl>
 
@@ -127,6 +130,15 @@ QString hostPortText(const QString& host, int port)
 QByteArray certificateSha256(const QSslCertificate& certificate)
 {
     return certificate.digest(QCryptographicHash::Sha256);
+}
+
+QList<QSslCertificate> systemAuthorities()
+{
+    QList<QSslCertificate> roots;
+    for (const QByteArray& der : os::nativeRoots()) {
+        roots.append(QSslCertificate(der, QSsl::Der));
+    }
+    return roots.isEmpty() ? QSslConfiguration::systemCaCertificates() : roots;
 }
 
 QString fingerprintText(const QByteArray& sha256)

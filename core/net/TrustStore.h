@@ -40,6 +40,9 @@ CertificateInfo describeCertificate(const QSslCertificate& certificate, const QS
 /// "9C:1E:40:…"
 QString fingerprintText(const QByteArray& sha256);
 
+/// All roots that the operating system trusts.
+QList<QSslCertificate> systemAuthorities();
+
 enum class TrustDecision { Trusted, Unknown, Changed, Expired, WrongHost, NotYetValid, Broken };
 
 /// What we trust for one cluster: its CA or the system roots, plus pins by host:port. A pin is

@@ -4,6 +4,7 @@
 
 #include <QFile>
 #include <QProcess>
+#include <QRegularExpression>
 
 #include <csignal>
 #include <ctime>
@@ -12,6 +13,19 @@
 #include <unistd.h>
 
 namespace quorate::os {
+namespace {
+
+QByteArrayList certificatesIn(const QByteArray& pem)
+{
+    static const QRegularExpression block(QStringLiteral("-----BEGIN CERTIFICATE-----([^-]+)"));
+    QByteArrayList certificates;
+    for (const QRegularExpressionMatch& match : block.globalMatch(QString::fromLatin1(pem))) {
+        certificates.append(QByteArray::fromBase64(match.captured(1).toLatin1()));
+    }
+    return certificates;
+}
+
+} // namespace
 
 Family family() { return Family::Linux; }
 
@@ -24,7 +38,24 @@ std::chrono::nanoseconds steadyNow()
     return std::chrono::seconds(now.tv_sec) + std::chrono::nanoseconds(now.tv_nsec);
 }
 
-QByteArrayList nativeRoots() { return {}; }
+/// The archive brings Debian's OpenSSL, which knows only Debian's folder.
+QByteArrayList nativeRoots()
+{
+    if (qEnvironmentVariableIsSet("SSL_CERT_FILE") || qEnvironmentVariableIsSet("SSL_CERT_DIR")) {
+        return {};
+    }
+    for (const char* path : {"/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem", // Red Hat
+                             "/etc/pki/tls/certs/ca-bundle.crt",                  // the same
+                             "/var/lib/ca-certificates/ca-bundle.pem",            // SUSE
+                             "/etc/ssl/ca-bundle.pem",                            // the same
+                             "/etc/ssl/cert.pem"}) {                              // Arch
+        QFile bundle(QString::fromLatin1(path));
+        if (bundle.open(QIODevice::ReadOnly)) {
+            return certificatesIn(bundle.readAll());
+        }
+    }
+    return {};
+}
 
 void endWithThisProcess(QProcess& process)
 {

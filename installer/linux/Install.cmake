@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Two debs, each complete in one file: quorate, which is also what `cmake --install` delivers, and quoratectl for servers.
+# The archive has the files of quorate, and the libraries that Bundle.cmake adds.
 set(here ${CMAKE_CURRENT_LIST_DIR})
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME quorate)
 set(share ${CMAKE_INSTALL_DATADIR})
@@ -45,10 +46,22 @@ quorate_install_package(quoratectl "quoratectl;quorate-sandbox" EXCLUDE_FROM_ALL
 # Debian's QtKeychain recommends GNOME Keyring, for which apt installs GTK. So the server package has its own copy of the library.
 if(EXISTS /etc/debian_version AND TARGET qt6keychain)
   install(FILES $<TARGET_FILE:qt6keychain> DESTINATION lib/quorate RENAME libqt6keychain.so.1 COMPONENT quoratectl EXCLUDE_FROM_ALL)
-  set_property(TARGET quoratectl APPEND PROPERTY INSTALL_RPATH /usr/lib/quorate)
+  set_property(TARGET ${programs} APPEND PROPERTY INSTALL_RPATH $ORIGIN/../lib/quorate)
+  set_property(TARGET quorate-helper APPEND PROPERTY INSTALL_RPATH $ORIGIN/../../lib/quorate)
+  # Unlike RUNPATH, the older RPATH also serves the libraries' own libraries and the plugins. No child process inherits it.
+  set_property(TARGET ${programs} quorate-helper APPEND PROPERTY LINK_OPTIONS LINKER:--disable-new-dtags)
 endif()
 
 set(CPACK_GENERATOR DEB)
+if(EXISTS /etc/debian_version AND QUORATE_WIDGETS)
+  list(APPEND CPACK_GENERATOR TXZ)
+  list(TRANSFORM programs REPLACE ".+" "$<TARGET_FILE:\\0>" OUTPUT_VARIABLE program_files)
+  install(CODE "set(programs [[${program_files};$<TARGET_FILE:quorate-helper>]])
+    set(qt_plugins [[${QT6_INSTALL_PREFIX}/${QT6_INSTALL_PLUGINS}]])
+    set(system_libraries [[/usr/lib/${CMAKE_LIBRARY_ARCHITECTURE}]])
+    include([[${here}/Bundle.cmake]])" COMPONENT libraries EXCLUDE_FROM_ALL)
+endif()
+set(CPACK_PROJECT_CONFIG_FILE ${here}/Packages.cmake)
 set(CPACK_PACKAGE_CONTACT ${QUORATE_PACKAGER})
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
@@ -61,7 +74,7 @@ set(CPACK_DEBIAN_PACKAGE_SOURCE quorate)
 
 set(CPACK_DEBIAN_QUORATE_PACKAGE_NAME quorate)
 set(CPACK_DEBIAN_QUORATE_DESCRIPTION "${CPACK_PACKAGE_DESCRIPTION}")
-set(CPACK_DEBIAN_QUORATE_PACKAGE_DEPENDS "libqt6sql6-sqlite, qt6-qpa-plugins, ca-certificates")
+set(CPACK_DEBIAN_QUORATE_PACKAGE_DEPENDS "libqt6sql6-sqlite, qt6-qpa-plugins, qt6-wayland, ca-certificates")
 set(CPACK_DEBIAN_QUORATE_PACKAGE_RECOMMENDS "openssh-client, gpgv, libsecret-1-0, fonts-inter")
 set(CPACK_DEBIAN_QUORATE_PACKAGE_SUGGESTS "libqt6sql6-psql, gnome-keyring | kwalletmanager")
 set(CPACK_DEBIAN_QUORATE_PACKAGE_PROVIDES "quoratectl (= ${PROJECT_VERSION})")

@@ -28,8 +28,8 @@ TEST(Windows, ObjectsToALogoffUntilAllWorkHasEnded)
 {
     auto first = std::make_unique<QObject>();
     auto second = std::make_unique<QObject>();
-    keepAwake(u"A run"_qs, first.get());
-    keepAwake(u"An action"_qs, second.get());
+    keepAwake(u"A run"_s, first.get());
+    keepAwake(u"An action"_s, second.get());
     first.reset();
     EXPECT_FALSE(mayLogOff());
     second.reset();
@@ -39,21 +39,21 @@ TEST(Windows, ObjectsToALogoffUntilAllWorkHasEnded)
 TEST(Windows, AConsoleProgramGetsAWindow)
 {
     const test::TempDir folder;
-    const QString mark = folder.path(u"seen"_qs);
-    ASSERT_TRUE(startVisibly(test::buildPath(u"bin/console_probe.exe"_qs), {mark}));
+    const QString mark = folder.path(u"seen"_s);
+    ASSERT_TRUE(startVisibly(test::buildPath(u"bin/console_probe.exe"_s), {mark}));
     test::waitUntil([&mark] { return QFile::exists(mark); });
 }
 
 TEST(Windows, ADownloadWaitsForAProgramThatReadsIt)
 {
     const test::TempDir folder;
-    QFile part(folder.write(u"backup.part"_qs, "data"));
+    QFile part(folder.write(u"backup.part"_s, "data"));
     QFile scanner(part.fileName());
     ASSERT_TRUE(scanner.open(QIODevice::ReadOnly));
     EXPECT_TRUE(
-        moveIntoPlace(part, folder.path(u"backup"_qs), [&scanner](auto) { scanner.close(); }));
+        moveIntoPlace(part, folder.path(u"backup"_s), [&scanner](auto) { scanner.close(); }));
     EXPECT_FALSE(scanner.isOpen()) << "the first attempt must have failed";
-    EXPECT_EQ(folder.read(u"backup"_qs), "data");
+    EXPECT_EQ(folder.read(u"backup"_s), "data");
 }
 
 } // namespace

@@ -10,22 +10,8 @@ readonly here work packages=$1 root=$work/root releases=(d7009745 0af48196)
 readonly desktop_packages='^(libx11|libxcb|libwayland|libgl1|libegl|libgtk|libqt[56]gui|fontconfig|fonts-|gnome-|kwallet)'
 trap 'rm -rf --one-file-system "$work"' EXIT
 chmod 755 "$work"
-fail() { echo "FAILED: $*" >&2; exit 1; }
-
-# Runs a command in the root, in namespaces of its own. All its processes end with it.
-in_root() {
-  # shellcheck disable=SC2016 # for the inner shell
-  unshare --pid --kill-child --mount --mount-proc="$root/proc" sh -ec '
-    mount --rbind /dev "$0/dev"
-    exec env -i LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive PATH=/usr/sbin:/usr/bin chroot "$0" "$@"' "$root" "$@"
-}
-apt_get() { in_root apt-get -qq "$@" >"$work/apt.log" 2>&1 || fail "apt-get $*: $(tail "$work/apt.log")"; }
-# Runs a function of deb-steps.sh as a new user of the same name, without a network.
-run_steps() {
-  in_root useradd -m "$1"
-  in_root unshare --net /tmp/deb-steps.sh start "$1" || fail "$1"
-}
-expect_in_pdf() { pdftotext "$1" - | grep -F "$2" >/dev/null || fail "${1##*/} lacks $2"; }
+# shellcheck source=tests/installer/root.sh
+source "$here/root.sh"
 
 check_server() {
   # With all that apt recommends, except xauth. That comes with openssh-client, which a server has already.
@@ -78,15 +64,9 @@ check_update() { # commit
   rm -r "$root/home/update"
 }
 
-# shellcheck disable=SC2016 # apt's own variables
-apt-get indextargets --format '$(ORIGIN) deb $(REPO_URI) $(RELEASE) main' 'Created-By: Packages' | sed -n 's/^Debian //p' |
-  sort -u >"$work/sources.list"
-apt-config dump | grep -i '^Acquire::https\?::' >"$work/proxy.conf" || true
-mmdebstrap --quiet --variant=apt --aptopt="$work/proxy.conf" --dpkgopt=force-unsafe-io --skip=cleanup/apt/lists --include=busybox \
-  bookworm "$root" "$work/sources.list"
+make_root bookworm
 cp "$packages"/quorate_*.deb "$root/tmp/quorate.deb"
 cp "$packages"/quoratectl_*.deb "$root/tmp/quoratectl.deb"
-install "$here/deb-steps.sh" "$root/tmp"
 
 check_server
 echo "passed: the server package"

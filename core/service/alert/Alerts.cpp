@@ -11,7 +11,6 @@
 
 #include <QPointer>
 #include <QProcess>
-#include <QSslConfiguration>
 #include <QTimer>
 #include <QUuid>
 
@@ -425,7 +424,7 @@ Async<bool> Alerts::send(const Alert& alert, const AlertSettings& settings)
     if (const auto added = addedAuthorities(m_store);
         !added.empty() && !settings.webhook.isEmpty()) {
         trust.findRoot = os::rootFinder();
-        trust.authorities += QSslConfiguration::systemCaCertificates()
+        trust.authorities += net::systemAuthorities()
                              + QSslCertificate::fromData(certificate::chainPem(added));
     }
     if (!StoredWebhook::isAbridged(settings.webhook)) {

@@ -80,14 +80,14 @@ std::optional<TimePoint> optionalTimeFromStored(const QJsonValue& stored)
 
 QJsonObject storedNeed(const Need& need)
 {
-    QJsonObject stored{{u"id"_qs, need.id},
-                       {u"kind"_qs, kStoredKinds.of(need.kind)},
-                       {u"cluster"_qs, need.cluster.value},
-                       {u"clusterName"_qs, need.clusterName},
-                       {u"severity"_qs, toString(need.severity)},
-                       {u"title"_qs, need.title.english()},
-                       {u"text"_qs, need.text.english()},
-                       {u"since"_qs, storedTime(need.since)}};
+    QJsonObject stored{{u"id"_s, need.id},
+                       {u"kind"_s, kStoredKinds.of(need.kind)},
+                       {u"cluster"_s, need.cluster.value},
+                       {u"clusterName"_s, need.clusterName},
+                       {u"severity"_s, toString(need.severity)},
+                       {u"title"_s, need.title.english()},
+                       {u"text"_s, need.text.english()},
+                       {u"since"_s, storedTime(need.since)}};
     stored.insert(u"titleSource", need.title.toJson());
     stored.insert(u"textSource", need.text.toJson());
     return stored;
@@ -109,23 +109,23 @@ QJsonObject storedAlert(const OutboxAlert& alert)
 {
     QJsonArray entries;
     for (const auto& [channel, entry] : alert.entries) {
-        entries.append(QJsonObject{{u"channel"_qs, channel},
-                                   {u"got"_qs, kStoredGot.of(entry.got)},
-                                   {u"wantsResolution"_qs, entry.wantsResolution},
-                                   {u"failures"_qs, entry.failures},
-                                   {u"dueAt"_qs, storedTime(entry.dueAt)},
-                                   {u"attemptBy"_qs, entry.attemptBy},
-                                   {u"attemptAt"_qs, storedTime(entry.attemptAt)}});
+        entries.append(QJsonObject{{u"channel"_s, channel},
+                                   {u"got"_s, kStoredGot.of(entry.got)},
+                                   {u"wantsResolution"_s, entry.wantsResolution},
+                                   {u"failures"_s, entry.failures},
+                                   {u"dueAt"_s, storedTime(entry.dueAt)},
+                                   {u"attemptBy"_s, entry.attemptBy},
+                                   {u"attemptAt"_s, storedTime(entry.attemptAt)}});
     }
     const QStringList witnesses(alert.witnesses.begin(), alert.witnesses.end());
-    return {{u"key"_qs, alert.key},
-            {u"need"_qs, storedNeed(alert.need)},
-            {u"raisedAt"_qs, storedTime(alert.raisedAt)},
-            {u"resolvedAt"_qs, storedTime(alert.resolvedAt)},
-            {u"legacy"_qs, kStoredLegacy.of(alert.legacy)},
-            {u"mayHaveEnded"_qs, alert.mayHaveEnded},
-            {u"witnesses"_qs, QJsonArray::fromStringList(witnesses)},
-            {u"entries"_qs, entries}};
+    return {{u"key"_s, alert.key},
+            {u"need"_s, storedNeed(alert.need)},
+            {u"raisedAt"_s, storedTime(alert.raisedAt)},
+            {u"resolvedAt"_s, storedTime(alert.resolvedAt)},
+            {u"legacy"_s, kStoredLegacy.of(alert.legacy)},
+            {u"mayHaveEnded"_s, alert.mayHaveEnded},
+            {u"witnesses"_s, QJsonArray::fromStringList(witnesses)},
+            {u"entries"_s, entries}};
 }
 
 OutboxAlert alertFromStored(const QJsonValue& stored)
@@ -155,16 +155,16 @@ QJsonObject storedSender(const QString& id, const AlertSender& sender)
 {
     QJsonArray channels;
     for (const AlertChannel& channel : sender.channels) {
-        channels.append(QJsonObject{{u"id"_qs, channel.id},
-                                    {u"resolutions"_qs, kStoredResolutions.of(channel.resolutions)},
-                                    {u"isSaved"_qs, channel.isSaved}});
+        channels.append(QJsonObject{{u"id"_s, channel.id},
+                                    {u"resolutions"_s, kStoredResolutions.of(channel.resolutions)},
+                                    {u"isSaved"_s, channel.isSaved}});
     }
-    return {{u"id"_qs, id},
-            {u"channels"_qs, channels},
-            {u"isWatcher"_qs, sender.isWatcher},
-            {u"reportsUpdates"_qs, sender.reportsUpdates},
-            {u"hasLeft"_qs, sender.hasLeft},
-            {u"beatAt"_qs, storedTime(sender.beatAt)}};
+    return {{u"id"_s, id},
+            {u"channels"_s, channels},
+            {u"isWatcher"_s, sender.isWatcher},
+            {u"reportsUpdates"_s, sender.reportsUpdates},
+            {u"hasLeft"_s, sender.hasLeft},
+            {u"beatAt"_s, storedTime(sender.beatAt)}};
 }
 
 AlertSender senderFromStored(const QJsonValue& stored)
@@ -224,13 +224,12 @@ QString outboxText(const Outbox& outbox)
     for (const auto& [id, sender] : outbox.senders) {
         senders.append(storedSender(id, sender));
     }
-    const QJsonObject dropped{{u"total"_qs, outbox.dropped.total},
-                              {u"lastAt"_qs, storedTime(outbox.dropped.lastAt)},
-                              {u"untold"_qs, outbox.dropped.untold},
-                              {u"titles"_qs, QJsonArray::fromStringList(outbox.dropped.titles)},
-                              {u"toldAt"_qs, storedTime(outbox.dropped.toldAt)}};
-    const QJsonObject all{
-        {u"alerts"_qs, alerts}, {u"senders"_qs, senders}, {u"dropped"_qs, dropped}};
+    const QJsonObject dropped{{u"total"_s, outbox.dropped.total},
+                              {u"lastAt"_s, storedTime(outbox.dropped.lastAt)},
+                              {u"untold"_s, outbox.dropped.untold},
+                              {u"titles"_s, QJsonArray::fromStringList(outbox.dropped.titles)},
+                              {u"toldAt"_s, storedTime(outbox.dropped.toldAt)}};
+    const QJsonObject all{{u"alerts"_s, alerts}, {u"senders"_s, senders}, {u"dropped"_s, dropped}};
     return QString::fromUtf8(QJsonDocument(all).toJson(QJsonDocument::Compact));
 }
 

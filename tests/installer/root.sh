@@ -1,0 +1,43 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# A bare Debian in the folder $root, for the tests that source this file. They set $work, a folder of their own, and run as root.
+# shellcheck shell=bash disable=SC2154
+
+fail() {
+  echo "FAILED: $*" >&2
+  exit 1
+}
+
+# Takes the packages from the mirror that this machine uses.
+make_root() { # release (bookworm, trixie or sid), further packages…
+  local mirror packages
+  # shellcheck disable=SC2016 # apt's own variables
+  mirror=$(apt-get indextargets --format '$(LABEL) $(REPO_URI)' 'Created-By: Packages' | sed -n 's/^Debian //p' | head -n 1)
+  [[ -n $mirror ]] || fail "apt knows no repository of Debian. Run apt-get update"
+  apt-config dump | grep -i '^Acquire::https\?::' >"$work/proxy.conf" || true
+  packages=$(IFS=, && echo "busybox,passwd,${*:2}")
+  mmdebstrap --quiet --variant=apt --aptopt="$work/proxy.conf" --dpkgopt=force-unsafe-io --skip=cleanup/apt/lists \
+    --keyring=/usr/share/keyrings/debian-archive-keyring.gpg --include="${packages%,}" "$1" "$root" "deb $mirror $1 main"
+}
+
+# Runs a command in the root, in namespaces of its own. All its processes end with it.
+in_root() {
+  # shellcheck disable=SC2016 # for the inner shell
+  unshare --pid --kill-child --mount --mount-proc="$root/proc" sh -ec '
+    mount --rbind /dev "$0/dev"
+    exec env -i LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive PATH=/usr/sbin:/usr/bin chroot "$0" "$@"' "$root" "$@"
+}
+
+apt_get() {
+  in_root apt-get -qq "$@" >"$work/apt.log" 2>&1 || fail "apt-get $*: $(tail "$work/apt.log")"
+}
+
+# Runs a function of deb-steps.sh as a new user of the same name, without a network.
+run_steps() {
+  install "$(dirname "${BASH_SOURCE[0]}")/deb-steps.sh" "$root/tmp"
+  in_root useradd -m "$1"
+  in_root unshare --net /tmp/deb-steps.sh start "$1" || fail "$1"
+}
+
+expect_in_pdf() {
+  pdftotext "$1" - | grep -F "$2" >/dev/null || fail "${1##*/} lacks $2"
+}
