@@ -62,13 +62,13 @@ Inventory gatewayServices()
 {
     Inventory inventory;
     for (const char* name : {"console", "metering", "mss-server", "session-server"}) {
-        inventory.workloads.push_back({.kind = u"service"_qs,
+        inventory.workloads.push_back({.kind = u"service"_s,
                                        .name = QLatin1String(name),
                                        .wanted = 3,
                                        .ready = 3,
                                        .updated = 3,
-                                       .nodes = {u"node-1"_qs, u"node-2"_qs, u"node-3"_qs},
-                                       .images = {u"14.1.0"_qs},
+                                       .nodes = {u"node-1"_s, u"node-2"_s, u"node-3"_s},
+                                       .images = {u"14.1.0"_s},
                                        .since = fixtures::sceneTime() - std::chrono::hours(30)});
     }
     return inventory;
@@ -263,13 +263,13 @@ void awaitRedeploy(fixtures::OfflinePlatform& offline)
                                "%1 uses the old properties until the service is redeployed", 3)
                           .arg(Text::list(server.nodes));
     offline.nextInventory->events = {{.lastAt = fixtures::sceneTime() - std::chrono::hours(30),
-                                      .reason = u"redeploy-service"_qs,
-                                      .object = u"node-1 mss-server"_qs,
-                                      .message = u"Completed"_qs}};
+                                      .reason = u"redeploy-service"_s,
+                                      .object = u"node-1 mss-server"_s,
+                                      .message = u"Completed"_s}};
     offline.sets = {
-        {.id = u"properties"_qs,
+        {.id = u"properties"_s,
          .properties = {
-             {.key = u"session.timeout.minutes"_qs, .value = u"45"_qs, .usual = u"30"_qs}}}};
+             {.key = u"session.timeout.minutes"_s, .value = u"45"_s, .usual = u"30"_s}}}};
     offline.nodeActivations.rbegin()->second.pop_back();
 }
 
@@ -286,14 +286,14 @@ QWidget* overviewOfProducts(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
     for (NodeRecord& node : snapshot->nodes) {
         node.last->self.conditions = {
-            {u"obsolete-activation"_qs, Severity::Warning,
-             u"activation.host_access-14.0.0.jaw is obsolete and may disconnect users"_qs}};
+            {u"obsolete-activation"_s, Severity::Warning,
+             u"activation.host_access-14.0.0.jaw is obsolete and may disconnect users"_s}};
     }
     status.snapshot = std::move(snapshot);
     stage->clusters.at(0).setStatus(status);
     stage->window->showCluster(stage->clusters.clusters().back()); // Overview then reads afresh.
     stage->window->showCluster(status.identity.id);
-    stage->window->showPane(u"overviewPane"_qs);
+    stage->window->showPane(u"overviewPane"_s);
     QCoreApplication::processEvents(); // the services arrive
     QCoreApplication::processEvents(); // the products arrive
     return stage->window.get();
@@ -304,11 +304,11 @@ QWidget* licences(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     stage = std::make_unique<Stage>(theme, fleet(fixtures::gatewayProd()));
     auto& offline = stage->clusters.at(0).offline();
-    const QStringList nodes{u"node-1"_qs, u"node-2"_qs, u"node-3"_qs};
-    offline.nextInventory = fail(ErrorKind::Timeout, u"timeout"_qs, u"HTTP 503"_qs);
+    const QStringList nodes{u"node-1"_s, u"node-2"_s, u"node-3"_s};
+    offline.nextInventory = fail(ErrorKind::Timeout, u"timeout"_s, u"HTTP 503"_s);
     offline.nextLicences = product::LicenceList{
-        .licences = {{.name = u"KMIP"_qs, .isValid = true, .isPerpetual = true, .nodes = nodes},
-                     {.name = u"CTE"_qs,
+        .licences = {{.name = u"KMIP"_s, .isValid = true, .isPerpetual = true, .nodes = nodes},
+                     {.name = u"CTE"_s,
                       .expires = stage->clock.now() - std::chrono::days(2),
                       .count = 50,
                       .nodes = nodes}}};

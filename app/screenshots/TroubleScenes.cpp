@@ -173,7 +173,7 @@ QWidget* quitQuestion(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 QWidget* scheduledUpgrade(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     fixtures::FixtureUpgradeService upgrades;
-    fixtures::FailedUpgrade etcd(upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs);
+    fixtures::FailedUpgrade etcd(upgrades, u"etcd"_s, u"3.4.23"_s, u"3.5.16"_s);
     stage = std::make_unique<Stage>(theme, fleet(etcd.status()));
     stage->window->showPane(QStringLiteral("upgradePane"));
     stage->window->upgradePane().showRun(etcd.schedule(stage->runs, std::chrono::hours(4)).id);
@@ -183,7 +183,7 @@ QWidget* scheduledUpgrade(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 QWidget* colleaguesRun(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     fixtures::FixtureUpgradeService upgrades;
-    const fixtures::FailedUpgrade etcd(upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs);
+    const fixtures::FailedUpgrade etcd(upgrades, u"etcd"_s, u"3.4.23"_s, u"3.5.16"_s);
     stage = std::make_unique<Stage>(theme, fleet(etcd.seenByColleague(true)));
     stage->window->showPane(QStringLiteral("upgradePane"));
     return stage->window.get();
@@ -195,8 +195,8 @@ QWidget* takeOverQuestion(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     const service::TakeOverOffer offer{
         .run = service::otherRunOf(*stage->clusters.at(0).status()),
         .differences = {{Text::tr("\"%1\" on %2 differs")
-                             .arg(Text::fromData(u"Install the package"_qs), u"kv-2"_qs),
-                         {u"-       service: etcd"_qs, u"+       service: etcd-main"_qs}}},
+                             .arg(Text::fromData(u"Install the package"_s), u"kv-2"_s),
+                         {u"-       service: etcd"_s, u"+       service: etcd-main"_s}}},
         .notices = {Text::tr("Quorate first waits about %1 for the lease to expire")
                         .arg(toDurationText(Seconds(120)))}};
     QDialog* dialog = ui::makeTakeOverDialog(theme, offer, {}, window);
@@ -209,17 +209,17 @@ QWidget* failedUpgrade(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     fixtures::FixtureUpgradeService upgrades;
     fixtures::FixtureRunService runs;
-    fixtures::FailedUpgrade night(upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs);
-    run::RunView view = night.stopAt(runs, u"kv-2"_qs);
+    fixtures::FailedUpgrade night(upgrades, u"etcd"_s, u"3.4.23"_s, u"3.5.16"_s);
+    run::RunView view = night.stopAt(runs, u"kv-2"_s);
     view.startedAt = fixtures::sceneTime() - Seconds(150);
     view.probe = {Text::tr("Reads"),
-                  {{*view.startedAt, fixtures::sceneTime(), true, NodeId{u"kv-3"_qs}}}};
+                  {{*view.startedAt, fixtures::sceneTime(), true, NodeId{u"kv-3"_s}}}};
     run::StepView& failed = view.steps.at(std::size_t(view.stepNumber) - 1);
     failed.result = Text::tr("The command exited with status %1").arg(1);
-    view.attention->error = makeError(ErrorKind::Server, u"command-failed"_qs, failed.result);
+    view.attention->error = makeError(ErrorKind::Server, u"command-failed"_s, failed.result);
     failed.output = u"Setting up etcd-server (3.5.16-4) ...\n"
                     "It reported: flag provided but not defined: -debug\n"
-                    "The package is installed, but etcd did not start.\n"_qs;
+                    "The package is installed, but etcd did not start.\n"_s;
     view.offers = {{run::RunCommand::RetryStep, Text::tr("Retry on %1").arg(failed.node->value),
                     Text::tr("The action runs again from the start")}};
     stage = std::make_unique<Stage>(theme, fleet(night.status()));
@@ -236,11 +236,11 @@ QWidget* stoppedInOutage(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     fixtures::FixtureUpgradeService upgrades;
     fixtures::FixtureRunService runs;
-    fixtures::FailedUpgrade night(upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs);
-    run::RunView view = night.stopAt(runs, u"kv-2"_qs);
+    fixtures::FailedUpgrade night(upgrades, u"etcd"_s, u"3.4.23"_s, u"3.5.16"_s);
+    run::RunView view = night.stopAt(runs, u"kv-2"_s);
     night.nodes.front().state = NodeState::NotReady;
     const TimePoint failedAt = fixtures::sceneTime() - Seconds(36);
-    const NodeId source{u"kv-3"_qs};
+    const NodeId source{u"kv-3"_s};
     view.startedAt = failedAt - Seconds(100);
     view.probe = {
         Text::tr("Reads"),
@@ -254,7 +254,7 @@ QWidget* stoppedInOutage(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 
 QWidget* rollbackPlan(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
-    failedUpgrade(stage, theme)->findChild<QAbstractButton*>(u"rollBackRunButton"_qs)->click();
+    failedUpgrade(stage, theme)->findChild<QAbstractButton*>(u"rollBackRunButton"_s)->click();
     settleWizard(*stage);
     return stage->window.get();
 }

@@ -29,7 +29,7 @@ int main(int argc, char** argv)
                                     QStringLiteral("CODE"), QStringLiteral("en"));
     const QCommandLineOption size(QStringLiteral("size"), QStringLiteral("Of the window"),
                                   QStringLiteral("WIDTHxHEIGHT"), QStringLiteral("1280x800"));
-    const QCommandLineOption scale(u"text-scale"_qs, u"1, 1.5 or 2"_qs, u"FACTOR"_qs, u"1"_qs);
+    const QCommandLineOption scale(u"text-scale"_s, u"1, 1.5 or 2"_s, u"FACTOR"_s, u"1"_s);
     parser.addOptions({theme, out, only, spoken, size, scale});
     parser.process(app);
     language::speak(parser.value(spoken));

@@ -13,7 +13,7 @@ namespace quorate {
 template <typename T>
 using Result = tl::expected<T, Error>;
 
-/// `return fail(ErrorKind::Validation, u"no-nodes"_qs, u"…"_qs);` works in any function that
+/// `return fail(ErrorKind::Validation, u"no-nodes"_s, u"…"_s);` works in any function that
 /// returns a Result.
 inline tl::unexpected<Error> fail(Error error) { return tl::make_unexpected(std::move(error)); }
 inline tl::unexpected<Error> fail(ErrorKind kind, QString code, Text message, Text cure = {})

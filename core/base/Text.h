@@ -13,6 +13,8 @@
 
 namespace quorate {
 
+using namespace Qt::StringLiterals;
+
 class Text;
 using TextList = QList<Text>;
 

@@ -33,7 +33,7 @@ QString linesOf(QStringList lines)
 
 QString countOf(qsizetype count, const QString& noun)
 {
-    return (count == 1 ? u"%1 %2"_qs : u"%1 %2s"_qs).arg(QString::number(count), noun);
+    return (count == 1 ? u"%1 %2"_s : u"%1 %2s"_s).arg(QString::number(count), noun);
 }
 
 QString whatChanges(const Plan& plan)
@@ -46,27 +46,27 @@ QString whatChanges(const Plan& plan)
         const procedure::PlanPackage& package = *plan.package;
         QStringList files;
         std::ranges::transform(package.files, std::back_inserter(files), &VendorFile::name);
-        lines << (plan.purpose == procedure::Purpose::Restore ? u"Backup: %1 (%2)."_qs
-                                                              : u"Package: %1 (%2)."_qs)
+        lines << (plan.purpose == procedure::Purpose::Restore ? u"Backup: %1 (%2)."_s
+                                                              : u"Package: %1 (%2)."_s)
                      .arg(files.isEmpty() ? package.id.value : files.join(u", "),
                           toBytesText(package.sizeBytes));
     }
     if (const auto updates = sharedUpdates(procedure::plannedUpdates(plan)); !updates.empty()) {
         const auto isSecurity = [](const SharedUpdate& each) { return each.update.isSecurity; };
-        lines << u"%1 (%2 for security), listed after the runbook."_qs
-                     .arg(countOf(std::ssize(updates), u"package update"_qs))
+        lines << u"%1 (%2 for security), listed after the runbook."_s
+                     .arg(countOf(std::ssize(updates), u"package update"_s))
                      .arg(std::ranges::count_if(updates, isSecurity));
     }
     QStringList nodes;
     std::ranges::transform(procedure::orderOfTurns(plan), std::back_inserter(nodes),
                            &NodeId::value);
     if (const qsizetype more = nodes.size() - kNodesNamedMax; more > 1) {
-        nodes = nodes.first(kNodesNamedMax) << u"%1 more (see the runbook)"_qs.arg(more);
+        nodes = nodes.first(kNodesNamedMax) << u"%1 more (see the runbook)"_s.arg(more);
     }
     if (!nodes.isEmpty()) {
-        lines << u"%1 of %2, in this order: %3."_qs.arg(
-            QString::number(plan.order.size()),
-            countOf(std::ssize(plan.sourceVersions), u"node"_qs), Text::list(nodes).english());
+        lines << u"%1 of %2, in this order: %3."_s.arg(
+            QString::number(plan.order.size()), countOf(std::ssize(plan.sourceVersions), u"node"_s),
+            Text::list(nodes).english());
     }
     return linesOf(lines);
 }
@@ -77,7 +77,7 @@ QString windowTime(TimePoint at)
     const QDateTime local = QDateTime::fromMSecsSinceEpoch(at.time_since_epoch().count());
     return local.offsetFromUtc() == 0
                ? detail::timeText(at)
-               : u"%1 (%2)"_qs.arg(local.toString(u"yyyy-MM-dd HH:mm t"), detail::timeText(at));
+               : u"%1 (%2)"_s.arg(local.toString(u"yyyy-MM-dd HH:mm t"), detail::timeText(at));
 }
 
 QString whenItRuns(const Plan& plan, TimePoint now)
@@ -87,45 +87,45 @@ QString whenItRuns(const Plan& plan, TimePoint now)
     const auto manual =
         std::ranges::count(plan.steps, procedure::StepKind::Manual, &PlanStep::kind);
     return linesOf(
-        {scheduled ? u"Intended start: %1 (not covered by the hash)."_qs.arg(windowTime(*scheduled))
+        {scheduled ? u"Intended start: %1 (not covered by the hash)."_s.arg(windowTime(*scheduled))
                    : QString(),
-         start ? u"Earliest start: %1."_qs.arg(windowTime(*start))
-               : u"The plan sets no earliest start."_qs,
-         end ? u"Latest end: %1."_qs.arg(windowTime(*end)) : QString(),
-         end && *end <= now ? u"This window has passed, so the plan can no longer be started."_qs
+         start ? u"Earliest start: %1."_s.arg(windowTime(*start))
+               : u"The plan sets no earliest start."_s,
+         end ? u"Latest end: %1."_s.arg(windowTime(*end)) : QString(),
+         end && *end <= now ? u"This window has passed, so the plan can no longer be started."_s
                             : QString(),
-         u"Estimated duration: %1 for %2%3."_qs.arg(
+         u"Estimated duration: %1 for %2%3."_s.arg(
              toDurationText(procedure::roundedUp(plan.expectedDuration())),
-             countOf(std::ssize(plan.steps), u"step"_qs),
-             manual > 0 ? u", of which the operator performs %1"_qs.arg(manual) : QString())});
+             countOf(std::ssize(plan.steps), u"step"_s),
+             manual > 0 ? u", of which the operator performs %1"_s.arg(manual) : QString())});
 }
 
 QString effectOnUsers(const Plan& plan)
 {
-    return linesOf({plan.hasOutage()    ? u"This change includes a planned outage."_qs
-                    : plan.cutsUsersOff ? u"Users will be disconnected."_qs
+    return linesOf({plan.hasOutage()    ? u"This change includes a planned outage."_s
+                    : plan.cutsUsersOff ? u"Users will be disconnected."_s
                                         : QString(),
                     plan.userImpact.english(),
                     plan.interruptionMax > Millis(0)
-                        ? u"The run stops if it measures an interruption of more than %1."_qs.arg(
+                        ? u"The run stops if it measures an interruption of more than %1."_s.arg(
                             toDurationText(plan.interruptionMax))
                         : QString()});
 }
 
 QString plannedChecks(const Plan& plan)
 {
-    QStringList lines{plan.checks.empty() ? u"The plan lists no checks."_qs
-                                          : u"To be checked when the run starts:"_qs};
+    QStringList lines{plan.checks.empty() ? u"The plan lists no checks."_s
+                                          : u"To be checked when the run starts:"_s};
     for (const procedure::CheckSpec& check : plan.checks) {
-        lines << (check.severity == Severity::Error ? u"• %1"_qs : u"• %1 (advisory)"_qs)
+        lines << (check.severity == Severity::Error ? u"• %1"_s : u"• %1 (advisory)"_s)
                      .arg(check.title.english());
     }
     if (!plan.checks.empty()) {
         lines
-            << u"A check that this system cannot answer ends as \"Not verified\" and does not stop the run."_qs;
+            << u"A check that this system cannot answer ends as \"Not verified\" and does not stop the run."_s;
     }
     if (std::ranges::count(plan.steps, procedure::StepKind::WaitBack, &PlanStep::kind) > 0) {
-        lines << u"After its maintenance, a node must stay healthy for %1."_qs.arg(
+        lines << u"After its maintenance, a node must stay healthy for %1."_s.arg(
             toDurationText(plan.stabilisation));
     }
     return linesOf(lines);
@@ -135,14 +135,14 @@ QString pointOfNoReturn(const Plan& plan)
 {
     const PlanStep* step = procedure::noReturnStep(plan);
     if (step == nullptr) {
-        return u"The plan marks none. That does not mean that every step can be undone; see Rollback."_qs;
+        return u"The plan marks none. That does not mean that every step can be undone; see Rollback."_s;
     }
     const auto why =
         std::ranges::find(plan.warnings, procedure::kNoReturnNotice, &procedure::PlanWarning::id);
     return linesOf(
-        {u"Step %1: %2 (%3)."_qs.arg(step->id.value, step->title.english(), detail::placeOf(*step)),
+        {u"Step %1: %2 (%3)."_s.arg(step->id.value, step->title.english(), detail::placeOf(*step)),
          why == plan.warnings.end() ? QString() : why->text.english(),
-         plan.pausesAtNoReturn ? u"The run pauses before it, until the operator resumes."_qs
+         plan.pausesAtNoReturn ? u"The run pauses before it, until the operator resumes."_s
                                : QString()});
 }
 
@@ -150,11 +150,11 @@ QString rollbackOf(const Plan& plan)
 {
     const bool hasBackup =
         !plan.backupFolder.isEmpty()
-        || std::ranges::count(plan.checks, u"snapshot-taken"_qs, &procedure::CheckSpec::id) > 0;
+        || std::ranges::count(plan.checks, u"snapshot-taken"_s, &procedure::CheckSpec::id) > 0;
     return linesOf(
         {plan.undo.english(),
          hasBackup
-             ? u"Restoring a backup or snapshot loses everything written since it was taken."_qs
+             ? u"Restoring a backup or snapshot loses everything written since it was taken."_s
              : QString()});
 }
 
@@ -165,7 +165,7 @@ QString risksOf(const Plan& plan, const TextList& notices)
     QStringList lines;
     for (const procedure::PlanWarning& warning : warnings) {
         if (warning.id != procedure::kNoReturnNotice && warning.text != plan.userImpact) {
-            lines << (warning.severity == Severity::Info ? u"%1"_qs : u"Warning: %1"_qs)
+            lines << (warning.severity == Severity::Info ? u"%1"_s : u"Warning: %1"_s)
                          .arg(warning.text.english());
         }
     }
@@ -182,28 +182,28 @@ doc::Document changeRequest(const Plan& plan, TimePoint now, const TextList& not
     constexpr qsizetype kHashInFooter = 16;
     const ClusterIdentity cluster = plan.plannedFor.value_or(plan.cluster);
     const QString hash = procedure::planHash(plan);
-    const QString title = u"Change request %1"_qs.arg(plan.ticket).trimmed();
+    const QString title = u"Change request %1"_s.arg(plan.ticket).trimmed();
     QStringList about{displayName(cluster.system).english(),
-                      countOf(std::ssize(plan.sourceVersions), u"node"_qs)};
+                      countOf(std::ssize(plan.sourceVersions), u"node"_s)};
     if (cluster.environment != Environment::Untagged) {
         about.insert(1, toString(cluster.environment));
     }
-    doc::Document out{u"%1 · plan %2 · %3"_qs.arg(title, hash.left(kHashInFooter), cluster.name)};
+    doc::Document out{u"%1 · plan %2 · %3"_s.arg(title, hash.left(kHashInFooter), cluster.name)};
     out.add(
         doc::Heading{title, doc::Heading::Level::Title},
         doc::Facts{
-            {{u"Cluster"_qs, u"%1 (%2), reached through %3"_qs.arg(cluster.name, about.join(u", "),
-                                                                   cluster.address)},
-             {u"What changes"_qs, whatChanges(plan)},
-             {u"When"_qs, whenItRuns(plan, now)},
-             {u"Effect on users"_qs, effectOnUsers(plan)},
-             {u"Risks"_qs, risksOf(plan, notices)},
-             {u"Checks"_qs, plannedChecks(plan)},
-             {u"Point of no return"_qs, pointOfNoReturn(plan)},
-             {u"Rollback"_qs, rollbackOf(plan)},
-             {u"Plan hash"_qs, hash, true},
-             {u"Planned"_qs,
-              u"%1. This document describes the plan, not the current state of the cluster. Quorate refuses to start a plan that no longer fits. The hash covers what the plan does, and is not the checksum of its file. Compare it with the one in the run report."_qs
+            {{u"Cluster"_s, u"%1 (%2), reached through %3"_s.arg(cluster.name, about.join(u", "),
+                                                                 cluster.address)},
+             {u"What changes"_s, whatChanges(plan)},
+             {u"When"_s, whenItRuns(plan, now)},
+             {u"Effect on users"_s, effectOnUsers(plan)},
+             {u"Risks"_s, risksOf(plan, notices)},
+             {u"Checks"_s, plannedChecks(plan)},
+             {u"Point of no return"_s, pointOfNoReturn(plan)},
+             {u"Rollback"_s, rollbackOf(plan)},
+             {u"Plan hash"_s, hash, true},
+             {u"Planned"_s,
+              u"%1. This document describes the plan, not the current state of the cluster. Quorate refuses to start a plan that no longer fits. The hash covers what the plan does, and is not the checksum of its file. Compare it with the one in the run report."_s
                   .arg(detail::timeText(plan.plannedAt))}},
             true});
     detail::addRunbook(out, plan);
@@ -219,7 +219,7 @@ Result<void> saveChangeRequest(const QString& path, const Plan& plan, TimePoint 
         return savePlainFile(path, doc::toHtml(changeRequest(plan, now, notices)).toUtf8());
     }
     if (format != u"pdf") {
-        return fail(ErrorKind::Validation, u"unknown-format"_qs,
+        return fail(ErrorKind::Validation, u"unknown-format"_s,
                     Text::tr("The file name %1 does not specify a format").arg(path),
                     Text::tr("Use a name that ends in .pdf or .html"));
     }

@@ -15,8 +15,8 @@ namespace {
 /// Whether the run waits for a person although neither the plan nor a person asked it to.
 bool isUnplannedStop(const run::RunState& state)
 {
-    static const QStringList planned{u"paused"_qs, u"point-of-no-return"_qs, u"not-done"_qs,
-                                     u"start-held"_qs, u"handed-over"_qs};
+    static const QStringList planned{u"paused"_s, u"point-of-no-return"_s, u"not-done"_s,
+                                     u"start-held"_s, u"handed-over"_s};
     return state.attention && state.phase == run::RunPhase::Paused
            && !planned.contains(state.attention->code);
 }
@@ -45,7 +45,7 @@ bool isUnexplained(const procedure::Plan& plan, const run::RunState& state, cons
 QString exactDuration(Millis duration, bool isUpperBound = false)
 {
     const qint64 seconds = std::chrono::round<Seconds>(duration).count();
-    return duration < std::chrono::minutes(10) ? u"%1 s"_qs.arg(seconds)
+    return duration < std::chrono::minutes(10) ? u"%1 s"_s.arg(seconds)
            : isUpperBound                      ? upperBoundText(duration)
                                                : toDurationText(duration);
 }
@@ -82,12 +82,12 @@ void addInterruptions(std::vector<Incident>& out, const run::RunView& view,
         });
         if (wasServed && !span.isServed && !isPlanned && span.until < outage
             && span.until - span.from > run::kBriefInterruption) {
-            out.push_back({u"service"_qs,
+            out.push_back({u"service"_s,
                            {},
                            span.from,
                            span.until - span.from,
                            &span != &view.probe.spans.back(),
-                           u"%1 failed"_qs.arg(view.probe.title.english())});
+                           u"%1 failed"_s.arg(view.probe.title.english())});
         }
     }
 }
@@ -98,23 +98,23 @@ void addInherited(std::vector<Incident>& out, const procedure::Plan& plan,
 {
     const TimePoint start = state.startedAt.value_or(TimePoint{});
     if (const auto since = fromIso(checkpoint[run::kAbandonedAt].toString())) {
-        out.push_back({u"interrupted"_qs,
+        out.push_back({u"interrupted"_s,
                        {},
                        *since,
                        std::max(start - *since, Millis(0)),
                        true,
-                       u"%1 recorded no progress"_qs.arg(state.lineage.previousBy),
-                       u"The run was then taken over without a hand-over"_qs});
+                       u"%1 recorded no progress"_s.arg(state.lineage.previousBy),
+                       u"The run was then taken over without a hand-over"_s});
     }
     for (std::size_t index = 0; index < state.steps.size(); ++index) {
         if (const run::StepProgress& step = state.steps[index];
             step.attempts > 1 && step.startedAt) {
             const procedure::PlanStep& planned = plan.steps[index];
             out.push_back(
-                {u"stop"_qs, planned.node.value_or(NodeId{}), *step.startedAt,
+                {u"stop"_s, planned.node.value_or(NodeId{}), *step.startedAt,
                  step.endedAt.value_or(start) - *step.startedAt, step.endedAt.has_value(),
-                 u"Step %1 (%2) was under way"_qs.arg(planned.id.value, planned.title.english()),
-                 u"It took %1 attempts before the take-over"_qs.arg(step.attempts)});
+                 u"Step %1 (%2) was under way"_s.arg(planned.id.value, planned.title.english()),
+                 u"It took %1 attempts before the take-over"_s.arg(step.attempts)});
         }
     }
 }
@@ -126,40 +126,39 @@ Incident IncidentFinder::Absence::until(const NodeId& node, TimePoint end, bool 
 {
     if (isInherited) {
         return {
-            u"node"_qs,
+            u"node"_s,
             node,
             from,
             isOver ? end - from : Millis(0),
             isOver,
-            u"%1 was already out of service or unreachable at the take-over, and stayed so"_qs.arg(
+            u"%1 was already out of service or unreachable at the take-over, and stayed so"_s.arg(
                 node.value),
-            u"The total time is not known"_qs};
+            u"The total time is not known"_s};
     }
     const Millis silent = silence + (end - silentSince.value_or(end));
     const bool wasOnlySilent = silent >= end - from; // it may have served all the time
     const auto [earliest, monitored, meetsGap] = coverageOf(from, end, gaps);
     QString detail;
     if (meetsGap && isOver) {
-        detail =
-            u"Quorate was monitoring for only %1 of that time"_qs.arg(exactDuration(monitored));
+        detail = u"Quorate was monitoring for only %1 of that time"_s.arg(exactDuration(monitored));
     } else if (meetsGap) {
-        detail = Text::sentences({earliest < from ? u"It may have begun up to %1 earlier"_qs.arg(
+        detail = Text::sentences({earliest < from ? u"It may have begun up to %1 earlier"_s.arg(
                                       exactDuration(from - earliest, true))
                                                   : QString(),
-                                  u"Only monitored time is counted"_qs})
+                                  u"Only monitored time is counted"_s})
                      .english();
     } else if (!wasOnlySilent && silent >= Seconds(1)) {
-        detail = u"It could not be reached for %1 of that time"_qs.arg(exactDuration(silent));
+        detail = u"It could not be reached for %1 of that time"_s.arg(exactDuration(silent));
     }
-    return {u"node"_qs,
-            node,
-            isOver ? earliest : from,
-            isOver ? end - earliest : monitored,
-            isOver,
-            (wasOnlySilent ? u"%1 could not be reached"_qs : u"%1 was out of service"_qs)
-                .arg(node.value),
-            detail,
-            meetsGap && isOver};
+    return {
+        u"node"_s,
+        node,
+        isOver ? earliest : from,
+        isOver ? end - earliest : monitored,
+        isOver,
+        (wasOnlySilent ? u"%1 could not be reached"_s : u"%1 was out of service"_s).arg(node.value),
+        detail,
+        meetsGap && isOver};
 }
 
 void IncidentFinder::after(const procedure::Plan& plan, const run::RunEvent& happened,
@@ -167,12 +166,12 @@ void IncidentFinder::after(const procedure::Plan& plan, const run::RunEvent& hap
 {
     if (m_runningAt && std::holds_alternative<run::event::Resumed>(happened.body)) {
         const TimePoint since = state.live.memory.gapSince.value_or(*m_runningAt);
-        m_ended.push_back({u"interrupted"_qs,
+        m_ended.push_back({u"interrupted"_s,
                            {},
                            since,
                            happened.at - since,
                            true,
-                           u"Quorate was interrupted, and recorded nothing"_qs});
+                           u"Quorate was interrupted, and recorded nothing"_s});
     }
     const bool isAtWork = state.phase == run::RunPhase::Running && state.stage != run::Stage::Ask
                           && state.stage != run::Stage::Window;
@@ -249,12 +248,12 @@ void IncidentFinder::watchStops(const run::RunState& state, TimePoint at)
         m_stop->isOver = true;
         m_ended.push_back(*std::exchange(m_stop, std::nullopt));
     } else if (!m_stop && isUnplannedStop(state)) {
-        m_stop = Incident{u"stop"_qs,
+        m_stop = Incident{u"stop"_s,
                           {},
                           at,
                           {},
                           false,
-                          u"The run was stopped"_qs,
+                          u"The run was stopped"_s,
                           state.attention->title.english()};
     }
 }
@@ -267,7 +266,7 @@ std::vector<Incident> IncidentFinder::finish(const run::RunView& view, TimePoint
             all.push_back(absence.until(node, m_absentUntil, false, view.gaps));
             if (view.endedAt) {
                 all.back().detail =
-                    Text::sentences({u"The run ended at %1 without seeing it return"_qs.arg(
+                    Text::sentences({u"The run ended at %1 without seeing it return"_s.arg(
                                          timeText(view.endedAt)),
                                      all.back().detail})
                         .english();
@@ -290,22 +289,22 @@ QString unmonitoredText(const run::RunView& view, TimePoint now)
     }
     return total < Seconds(1) || view.votersSeen.empty()
                ? QString()
-               : u"The run did not monitor the cluster for %1 in total. Outages in that time may be missing from this report."_qs
+               : u"The run did not monitor the cluster for %1 in total. Outages in that time may be missing from this report."_s
                      .arg(exactDuration(total));
 }
 
 QString sentenceOf(const Incident& incident)
 {
     const QString length = incident.duration < Seconds(1)
-                               ? (incident.isOver ? u" briefly"_qs : QString())
-                               : (incident.wasUnwatched ? u" for up to %1"_qs
-                                  : incident.isOver     ? u" for %1"_qs
-                                                        : u" for at least %1"_qs)
+                               ? (incident.isOver ? u" briefly"_s : QString())
+                               : (incident.wasUnwatched ? u" for up to %1"_s
+                                  : incident.isOver     ? u" for %1"_s
+                                                        : u" for at least %1"_s)
                                      .arg(exactDuration(incident.duration, incident.wasUnwatched));
-    return Text::sentences({u"%1%2 from %3%4"_qs.arg(
-                                incident.subject, length, timeText(incident.from),
-                                incident.isOver ? QString() : u", with no end recorded"_qs),
-                            incident.detail})
+    return Text::sentences(
+               {u"%1%2 from %3%4"_s.arg(incident.subject, length, timeText(incident.from),
+                                        incident.isOver ? QString() : u", with no end recorded"_s),
+                incident.detail})
         .english();
 }
 

@@ -22,7 +22,7 @@ Text returnsByRollback(const History& upgrade, const run::RunView& rollback)
             if (step.kind == procedure::StepKind::WaitBack && step.node == incident.node
                 && step.state == run::StepState::Done && step.endedAt) {
                 lines.append(
-                    u"%1 was verified to be back %2 after it was first seen out of service"_qs.arg(
+                    u"%1 was verified to be back %2 after it was first seen out of service"_s.arg(
                         incident.node.value, upperBoundText(*step.endedAt - incident.from)));
                 break;
             }
@@ -66,13 +66,13 @@ doc::Document linkedDocument(std::vector<ReportedRun> runs, TimePoint now)
                 banner != nullptr && last.rollsBack == each.view.id) {
                 banner->remarks.insert(
                     banner->remarks.begin(),
-                    {u"Rollback"_qs,
+                    {u"Rollback"_s,
                      Text::sentences(
                          {last.sentence,
-                          last.endedAt ? u"It ended at %1"_qs.arg(detail::timeText(last.endedAt))
+                          last.endedAt ? u"It ended at %1"_s.arg(detail::timeText(last.endedAt))
                                        : QString(),
                           returnsByRollback(each.history, last),
-                          u"The figures below end where the rollback began. Its own report follows in this document"_qs})
+                          u"The figures below end where the rollback began. Its own report follows in this document"_s})
                          .english()});
             }
         }

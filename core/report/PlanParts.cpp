@@ -19,7 +19,7 @@ constexpr qsizetype kSecretLengthMin = 6; ///< a shorter value would be found in
 
 QString hashText(const QByteArray& sha256)
 {
-    return sha256.isEmpty() ? QString() : u"SHA-256 %1"_qs.arg(QString::fromLatin1(sha256.toHex()));
+    return sha256.isEmpty() ? QString() : u"SHA-256 %1"_s.arg(QString::fromLatin1(sha256.toHex()));
 }
 
 /// The parts of `text` that look like secrets.
@@ -94,7 +94,7 @@ private:
     QString withoutLiterals(const QString& code)
     {
         static const QRegularExpression reference(
-            uR"(^\\?["']?(\$[a-zA-Z_{(]|\$\d\b(?!\$)|%s|["']$))"_qs);
+            uR"(^\\?["']?(\$[a-zA-Z_{(]|\$\d\b(?!\$)|%s|["']$))"_s);
         if (QString hidden = redactedText(code);
             hidden == code || code.contains(u"PRIVATE KEY-----\n")) {
             return hidden;
@@ -117,10 +117,10 @@ private:
 std::vector<doc::Fact> sourceFacts(const procedure::Plan& plan)
 {
     std::vector<doc::Fact> facts{
-        {u"Procedure"_qs, u"%1 (%2)"_qs.arg(plan.procedureTitle.english(), plan.procedure.value)},
-        {u"System definition"_qs, hashText(plan.cluster.definitionSha256)}};
+        {u"Procedure"_s, u"%1 (%2)"_s.arg(plan.procedureTitle.english(), plan.procedure.value)},
+        {u"System definition"_s, hashText(plan.cluster.definitionSha256)}};
     for (const AvailabilityRule& rule : plan.cluster.rules) {
-        facts.push_back({u"Availability rule"_qs, rule.toString()});
+        facts.push_back({u"Availability rule"_s, rule.toString()});
     }
     if (!plan.package) {
         return facts;
@@ -128,21 +128,21 @@ std::vector<doc::Fact> sourceFacts(const procedure::Plan& plan)
     const procedure::PlanPackage& package = *plan.package;
     const QString title = package.name + u' ' + package.version.toString();
     if (package.files.empty()) {
-        facts.push_back({u"Package"_qs, u"%1, signed by %2, %3"_qs.arg(title, package.signedBy,
-                                                                       hashText(package.sha256))});
+        facts.push_back({u"Package"_s, u"%1, signed by %2, %3"_s.arg(title, package.signedBy,
+                                                                     hashText(package.sha256))});
         return facts;
     }
-    facts.push_back({u"Package"_qs, title});
+    facts.push_back({u"Package"_s, title});
     for (const VendorFile& file : package.files) {
-        facts.push_back({u"File"_qs, u"%1, %2"_qs.arg(file.name, hashText(file.sha256))});
+        facts.push_back({u"File"_s, u"%1, %2"_s.arg(file.name, hashText(file.sha256))});
     }
-    facts.push_back({u"Verified by"_qs, package.signedBy});
+    facts.push_back({u"Verified by"_s, package.signedBy});
     return facts;
 }
 
 doc::Table updatesTable(const UpdatesByNode& updates)
 {
-    doc::Table table{u"Package,Before,After,Note,Nodes"_qs.split(u',')};
+    doc::Table table{u"Package,Before,After,Note,Nodes"_s.split(u',')};
     for (const auto& [update, nodes] : sharedUpdates(updates)) {
         table.rows.push_back(
             {{update.name, update.from, update.to, kindText(update).english(), nodes.join(u", ")}});
@@ -172,7 +172,7 @@ QString ScriptListing::ownPart(const Instruction& instruction)
 void ScriptListing::addFunctions(doc::Document& out) const
 {
     if (const QString code = m_functions.join(u'\n').trimmed(); !code.isEmpty()) {
-        out.add(doc::Heading{u"Appendix: functions that the commands call"_qs},
+        out.add(doc::Heading{u"Appendix: functions that the commands call"_s},
                 doc::Facts{{{{}, code, true}}});
     }
 }

@@ -17,7 +17,7 @@ using detail::timeText;
 
 constexpr std::size_t kIncidentsInSummary = 6; ///< on the first page; the rest follow
 
-QString dashIfEmpty(const QString& text) { return text.isEmpty() ? u"–"_qs : text; }
+QString dashIfEmpty(const QString& text) { return text.isEmpty() ? u"–"_s : text; }
 
 /// The journals of the runs before a take-over are on other computers.
 QString scopeOf(const run::RunView& view)
@@ -25,7 +25,7 @@ QString scopeOf(const run::RunView& view)
     if (view.lineage.previous.isEmpty() || view.steps.empty()) {
         return {};
     }
-    return u"The change began at %1 with run %2. The duration, availability and ready nodes below cover only the time since this run took over, at %3. The reports of the earlier runs may list further incidents."_qs
+    return u"The change began at %1 with run %2. The duration, availability and ready nodes below cover only the time since this run took over, at %3. The reports of the earlier runs may list further incidents."_s
         .arg(timeText(view.steps.front().startedAt), view.lineage.origin.value,
              timeText(view.startedAt));
 }
@@ -37,29 +37,29 @@ doc::Banner resultBanner(const run::RunView& view, const procedure::Plan& plan,
     const bool isDoubtful =
         view.isDoubtful() || (view.phase == run::RunPhase::Succeeded && !history.incidents.empty());
     doc::Banner banner{
-        isDoubtful ? u"doubtful"_qs : run::toString(view.phase),
+        isDoubtful ? u"doubtful"_s : run::toString(view.phase),
         view.result().english(),
         run::outageFirst(view, view.sentence).english(),
-        {{u"Ticket"_qs, plan.ticket},
-         {u"Take-over"_qs, Text::sentences(view.lineage.notes).english()},
-         {u"Scope"_qs, scopeOf(view)},
-         {u"Outcome"_qs,
+        {{u"Ticket"_s, plan.ticket},
+         {u"Take-over"_s, Text::sentences(view.lineage.notes).english()},
+         {u"Scope"_s, scopeOf(view)},
+         {u"Outcome"_s,
           view.phase == run::RunPhase::TakenOver
-              ? u"See the report of the run that took over. This one ends when its computer learnt of the take-over."_qs
+              ? u"See the report of the run that took over. This one ends when its computer learnt of the take-over."_s
               : QString()},
-         {u"Cause"_qs, view.cause.english()},
-         {u"Warning"_qs, view.quorumNotice.english()},
-         {u"Not monitored"_qs, detail::unmonitoredText(view, now)}}};
+         {u"Cause"_s, view.cause.english()},
+         {u"Warning"_s, view.quorumNotice.english()},
+         {u"Not monitored"_s, detail::unmonitoredText(view, now)}}};
     for (std::size_t at = 0; at < std::min(history.incidents.size(), kIncidentsInSummary); ++at) {
         Incident incident = history.incidents[at];
         if (view.cause.english().contains(incident.detail)) {
             incident.detail.clear();
         }
-        banner.remarks.push_back({u"Incident"_qs, detail::sentenceOf(incident)});
+        banner.remarks.push_back({u"Incident"_s, detail::sentenceOf(incident)});
     }
     if (history.incidents.size() > kIncidentsInSummary) {
         banner.remarks.push_back(
-            {u"Incidents"_qs, u"All %1 are listed below."_qs.arg(history.incidents.size())});
+            {u"Incidents"_s, u"All %1 are listed below."_s.arg(history.incidents.size())});
     }
     for (const Moment& moment : history.moments) { // the cause may be a consequence of another stop
         const auto tellsIt = [&moment](const doc::Fact& remark) {
@@ -67,7 +67,7 @@ doc::Banner resultBanner(const run::RunView& view, const procedure::Plan& plan,
         };
         if (!view.cause.isEmpty() && !view.hasBlockedFix && moment.kind == u"attention"
             && !moment.isCause && std::ranges::none_of(banner.remarks, tellsIt)) {
-            banner.remarks.push_back({u"Another stop"_qs, moment.text});
+            banner.remarks.push_back({u"Another stop"_s, moment.text});
         }
     }
     return banner;
@@ -77,22 +77,21 @@ doc::Facts runFacts(const run::RunView& view, const procedure::Plan& plan, TimeP
 {
     const QString plannedName = plan.plannedFor.value_or(view.cluster).name;
     doc::Facts facts{
-        {{u"Cluster"_qs,
-          u"%1 (%2, %3)"_qs.arg(view.cluster.name, displayName(view.cluster.system).english(),
-                                view.cluster.address)},
-         {u"Name in the plan"_qs, plannedName == view.cluster.name ? QString() : plannedName},
-         {u"Started by"_qs, view.startedBy},
-         {u"Scheduled for"_qs,
-          plan.plannedWindow ? timeText(plan.window.earliestStart) : QString()},
-         {u"Started"_qs, timeText(view.startedAt)},
-         {u"Finished"_qs, view.endedAt ? timeText(view.endedAt) : u"Not yet"_qs},
-         {u"Duration"_qs, view.startedAt && view.endedAt
-                              ? toDurationText(*view.endedAt - *view.startedAt)
-                              : QString()},
-         {u"Run"_qs, view.id.value},
-         {u"Plan hash"_qs, u"SHA-256 %1"_qs.arg(view.planHash)}}};
+        {{u"Cluster"_s,
+          u"%1 (%2, %3)"_s.arg(view.cluster.name, displayName(view.cluster.system).english(),
+                               view.cluster.address)},
+         {u"Name in the plan"_s, plannedName == view.cluster.name ? QString() : plannedName},
+         {u"Started by"_s, view.startedBy},
+         {u"Scheduled for"_s, plan.plannedWindow ? timeText(plan.window.earliestStart) : QString()},
+         {u"Started"_s, timeText(view.startedAt)},
+         {u"Finished"_s, view.endedAt ? timeText(view.endedAt) : u"Not yet"_s},
+         {u"Duration"_s, view.startedAt && view.endedAt
+                             ? toDurationText(*view.endedAt - *view.startedAt)
+                             : QString()},
+         {u"Run"_s, view.id.value},
+         {u"Plan hash"_s, u"SHA-256 %1"_s.arg(view.planHash)}}};
     std::ranges::move(detail::sourceFacts(plan), std::back_inserter(facts.items));
-    facts.items.push_back({u"Report created"_qs, timeText(now)});
+    facts.items.push_back({u"Report created"_s, timeText(now)});
     return facts;
 }
 
@@ -109,13 +108,13 @@ void addAvailability(doc::Document& out, const run::Availability& shown)
     doc::Figure strip{shown.sentence.english(),
                       34,
                       {{along(0, 1), doc::kGridPen}},
-                      {{{0, 30}, u"Green: served. Red: not served. Thin line: no data."_qs}}};
+                      {{{0, 30}, u"Green: served. Red: not served. Thin line: no data."_s}}};
     for (const run::AvailabilityBar& bar : shown.bars) {
         strip.strokes.push_back(
             {along(bar.left, bar.left + bar.width),
              bar.isServed ? PdfPen{doc::kGood, kMiddle} : PdfPen{doc::kBad, 2 * kMiddle}});
     }
-    out.add(doc::Heading{u"Availability"_qs}, std::move(strip));
+    out.add(doc::Heading{u"Availability"_s}, std::move(strip));
 }
 
 /// The step was started here, and only the run that took over knows how it ended.
@@ -128,20 +127,20 @@ bool isLeftToSuccessor(const run::RunView& view, const run::StepView& step)
 
 doc::Table versionsTable(const run::RunView& view, const std::vector<detail::NodeLine>& nodes)
 {
-    doc::Table table{u"Node,Before,After,Last observed,"_qs.split(u',')};
+    doc::Table table{u"Node,Before,After,Last observed,"_s.split(u',')};
     for (const detail::NodeLine& node : nodes) {
         const bool isOutdated = std::ranges::any_of(view.steps, [&](const run::StepView& step) {
             return step.node == node.id && isLeftToSuccessor(view, step);
         });
         const auto shown = [&node](const QString& version) {
-            return node.kind.isUpgraded ? version : u"-"_qs;
+            return node.kind.isUpgraded ? version : u"-"_s;
         };
         table.rows.push_back(
             {{node.kind == NodeKind{} ? node.id.value
-                                      : u"%1 (%2)"_qs.arg(node.id.value, node.kind.id),
-              shown(node.before.isNull() ? u"Not observed"_qs : node.before.toString()),
-              shown(node.after && !isOutdated ? node.after->toString() : u"Not observed"_qs),
-              timeText(node.seenAt), node.isUpgraded ? QString() : u"Not part of this run"_qs}});
+                                      : u"%1 (%2)"_s.arg(node.id.value, node.kind.id),
+              shown(node.before.isNull() ? u"Not observed"_s : node.before.toString()),
+              shown(node.after && !isOutdated ? node.after->toString() : u"Not observed"_s),
+              timeText(node.seenAt), node.isUpgraded ? QString() : u"Not part of this run"_s}});
     }
     return table;
 }
@@ -149,7 +148,7 @@ doc::Table versionsTable(const run::RunView& view, const std::vector<detail::Nod
 void addPackages(doc::Document& out, const PackageChanges& packages)
 {
     if (!packages.notes.isEmpty()) {
-        out.add(doc::Heading{u"Changed packages"_qs}, doc::Bullets{packages.notes});
+        out.add(doc::Heading{u"Changed packages"_s}, doc::Bullets{packages.notes});
     }
     if (doc::Table table = detail::updatesTable(packages.changed); !table.rows.empty()) {
         out.add(std::move(table));
@@ -158,11 +157,11 @@ void addPackages(doc::Document& out, const PackageChanges& packages)
 
 doc::Table cleanupTable(const run::RunView& view)
 {
-    doc::Table table{u"Temporary change,Made,Reverted"_qs.split(u',')};
+    doc::Table table{u"Temporary change,Made,Reverted"_s.split(u',')};
     for (const run::ObligationView& task : view.obligations) {
         if (task.openedAt) {
             table.rows.push_back({{task.text().english(), timeText(task.openedAt),
-                                   task.isOpen() ? u"Still pending"_qs : timeText(task.closedAt)}});
+                                   task.isOpen() ? u"Still pending"_s : timeText(task.closedAt)}});
         }
     }
     return table;
@@ -172,9 +171,9 @@ doc::Block acceptedList(const run::RunView& view, const procedure::Plan& plan)
 {
     doc::Bullets list;
     for (const auto& [id, text] : detail::acceptedWarnings(plan, view)) {
-        list.items.append(text.isEmpty() ? id : u"%1 (%2)"_qs.arg(text, id));
+        list.items.append(text.isEmpty() ? id : u"%1 (%2)"_s.arg(text, id));
     }
-    return list.items.isEmpty() ? doc::Block(doc::Paragraph{u"None."_qs}) : list;
+    return list.items.isEmpty() ? doc::Block(doc::Paragraph{u"None."_s}) : list;
 }
 
 /// Several buttons send the same command, and the journal records only the command.
@@ -201,13 +200,13 @@ QString decisionSentence(const QString& command)
 
 doc::Table interventionsTable(const History& history)
 {
-    doc::Table table{u"Time,Event,Operator"_qs.split(u',')};
+    doc::Table table{u"Time,Event,Operator"_s.split(u',')};
     for (const Moment& moment : history.moments) {
         const QString event =
             moment.isReplaced
-                ? u"The operator replaced this run with a rollback, restore or recovery."_qs
+                ? u"The operator replaced this run with a rollback, restore or recovery."_s
             : moment.kind == u"command"   ? decisionSentence(moment.text)
-            : moment.kind == u"attention" ? u"Stopped: %1"_qs.arg(moment.text)
+            : moment.kind == u"attention" ? u"Stopped: %1"_s.arg(moment.text)
                                           : moment.text;
         table.rows.push_back({{timeText(moment.at), event, dashIfEmpty(moment.by)}});
     }
@@ -216,15 +215,15 @@ doc::Table interventionsTable(const History& history)
 
 void addHostChecks(doc::Document& out, const run::RunView& view)
 {
-    doc::Table overrides{u"Check,Node,Time,Operator"_qs.split(u',')};
+    doc::Table overrides{u"Check,Node,Time,Operator"_s.split(u',')};
     for (const run::OverrideView& given : view.overrides) {
-        overrides.rows.push_back({{given.check, given.node ? given.node->value : u"All"_qs,
+        overrides.rows.push_back({{given.check, given.node ? given.node->value : u"All"_s,
                                    timeText(given.at), given.by}});
     }
     if (!overrides.rows.empty()) {
-        out.add(doc::Heading{u"Overridden checks"_qs}, std::move(overrides));
+        out.add(doc::Heading{u"Overridden checks"_s}, std::move(overrides));
     }
-    doc::Table checks{u"Node,Check,Result,Details"_qs.split(u',')};
+    doc::Table checks{u"Node,Check,Result,Details"_s.split(u',')};
     for (const run::InspectionView& seen : view.inspections) {
         for (const procedure::CheckResult& result : seen.checks) {
             checks.rows.push_back({english({run::titleOf(seen), result.title,
@@ -232,19 +231,19 @@ void addHostChecks(doc::Document& out, const run::RunView& view)
         }
     }
     if (!checks.rows.empty()) {
-        out.add(doc::Heading{u"Host checks"_qs}, std::move(checks));
+        out.add(doc::Heading{u"Host checks"_s}, std::move(checks));
     }
 }
 
 void addSteps(doc::Document& out, const run::RunView& view, TimePoint now)
 {
-    doc::Table table{u"Step,Action,Node,State,Started,Duration,Result"_qs.split(u',')};
+    doc::Table table{u"Step,Action,Node,State,Started,Duration,Result"_s.split(u',')};
     for (const run::StepView& step : view.steps) {
         if (step.state != run::StepState::Planned) {
             table.rows.push_back(
                 {{step.id.value, step.title.english(),
                   dashIfEmpty(step.node.value_or(NodeId{}).value),
-                  isLeftToSuccessor(view, step) ? u"Started"_qs
+                  isLeftToSuccessor(view, step) ? u"Started"_s
                                                 : run::displayName(step.state).english(),
                   timeText(step.startedAt),
                   dashIfEmpty(step.startedAt
@@ -255,10 +254,10 @@ void addSteps(doc::Document& out, const run::RunView& view, TimePoint now)
         }
     }
     const std::size_t notRun = view.steps.size() - table.rows.size();
-    out.add(doc::Heading{u"Steps"_qs}, std::move(table));
+    out.add(doc::Heading{u"Steps"_s}, std::move(table));
     if (notRun > 0) {
         out.add(doc::Paragraph{
-            u"Planned steps that were not run: %1 of %2."_qs.arg(notRun).arg(view.steps.size())});
+            u"Planned steps that were not run: %1 of %2."_s.arg(notRun).arg(view.steps.size())});
     }
 }
 
@@ -268,16 +267,16 @@ void addOutput(doc::Document& out, const run::RunView& view, const procedure::Pl
     bool isFirst = true;
     for (const auto& [step, command] : detail::startedCommands(view, plan)) {
         if (std::exchange(isFirst, false)) {
-            out.add(doc::Heading{u"Commands and their output"_qs});
+            out.add(doc::Heading{u"Commands and their output"_s});
         }
         out.add(
             doc::Heading{step->id.value + u' ' + step->title.english(), doc::Heading::Level::Item},
-            doc::Facts{{{u"Node"_qs, step->node.value_or(NodeId{}).value},
-                        {u"Ran on"_qs, command->host},
-                        {u"Variables"_qs, detail::variableLines(command->variables), true},
-                        {u"Command"_qs, scripts.ownPart(command->run), true},
-                        {u"Check"_qs, scripts.ownPart(command->check), true},
-                        {u"Output"_qs, step->output, true}}});
+            doc::Facts{{{u"Node"_s, step->node.value_or(NodeId{}).value},
+                        {u"Ran on"_s, command->host},
+                        {u"Variables"_s, detail::variableLines(command->variables), true},
+                        {u"Command"_s, scripts.ownPart(command->run), true},
+                        {u"Check"_s, scripts.ownPart(command->check), true},
+                        {u"Output"_s, step->output, true}}});
     }
     scripts.addFunctions(out);
 }
@@ -291,7 +290,7 @@ doc::Document runDocument(const run::RunView& view, const procedure::Plan& plan,
     out.add(doc::Heading{view.title.english(), doc::Heading::Level::Title},
             resultBanner(view, plan, history, now), runFacts(view, plan, now));
     if (const auto& attention = view.attention) {
-        out.add(doc::Heading{u"Action required"_qs},
+        out.add(doc::Heading{u"Action required"_s},
                 doc::Paragraph{Text::sentences({run::stopCauseOf(view).text(),
                                                 unharmedText(*attention), attention->next})
                                    .english()});
@@ -300,18 +299,18 @@ doc::Document runDocument(const run::RunView& view, const procedure::Plan& plan,
         doc::Bullets all;
         std::ranges::transform(history.incidents, std::back_inserter(all.items),
                                detail::sentenceOf);
-        out.add(doc::Heading{u"Incidents"_qs}, std::move(all));
+        out.add(doc::Heading{u"Incidents"_s}, std::move(all));
     }
     addAvailability(out, run::availabilityOf(view, now));
-    out.add(doc::Heading{view.rolledBackBy.isEmpty() ? u"Versions"_qs
-                                                     : u"Versions before the rollback"_qs},
+    out.add(doc::Heading{view.rolledBackBy.isEmpty() ? u"Versions"_s
+                                                     : u"Versions before the rollback"_s},
             versionsTable(view, detail::nodeLines(plan, history)));
     addPackages(out, packageChanges(view, plan));
-    out.add(doc::Heading{countsVoters(plan.cluster.rules) ? u"Voters ready"_qs : u"Nodes ready"_qs},
+    out.add(doc::Heading{countsVoters(plan.cluster.rules) ? u"Voters ready"_s : u"Nodes ready"_s},
             detail::votersChart(view, now));
-    out.add(doc::Heading{u"Cleanup tasks"_qs}, cleanupTable(view));
-    out.add(doc::Heading{u"Accepted warnings"_qs}, acceptedList(view, plan));
-    out.add(doc::Heading{u"Stops and interventions"_qs}, interventionsTable(history));
+    out.add(doc::Heading{u"Cleanup tasks"_s}, cleanupTable(view));
+    out.add(doc::Heading{u"Accepted warnings"_s}, acceptedList(view, plan));
+    out.add(doc::Heading{u"Stops and interventions"_s}, interventionsTable(history));
     addHostChecks(out, view);
     addSteps(out, view, now);
     addOutput(out, view, plan);

@@ -14,11 +14,11 @@ QString conditionOf(procedure::When when)
 {
     using enum procedure::When;
     switch (when) {
-    case UpdatesAvailable: return u"updates are available"_qs;
-    case RebootNeeded: return u"a reboot is needed"_qs;
-    case NotOnTarget: return u"the node is not yet on the target version"_qs;
-    case RestartedSinceGate: return u"the node was restarted"_qs;
-    case Leader: return u"the node is the leader"_qs;
+    case UpdatesAvailable: return u"updates are available"_s;
+    case RebootNeeded: return u"a reboot is needed"_s;
+    case NotOnTarget: return u"the node is not yet on the target version"_s;
+    case RestartedSinceGate: return u"the node was restarted"_s;
+    case Leader: return u"the node is the leader"_s;
     case Always: break;
     }
     return {};
@@ -30,24 +30,24 @@ QString stepNotes(const procedure::PlanStep& step)
     const auto add = [&notes](const QString& pattern, const QString& value) {
         notes.append(value.isEmpty() ? value : pattern.arg(value));
     };
-    add(u"Only if %1"_qs, conditionOf(step.when));
-    add(u"Only if \"%1\" is set"_qs, step.data.onlyIf);
-    add(u"Only if the node reports \"%1\""_qs, step.data.ifFact);
-    add(u"Unless the node reports \"%1\""_qs, step.data.unlessFact);
-    notes.append(step.span == procedure::Span::Outage ? u"Part of the outage"_qs
-                 : step.takesVoterAway                ? u"Takes the node out of service"_qs
+    add(u"Only if %1"_s, conditionOf(step.when));
+    add(u"Only if \"%1\" is set"_s, step.data.onlyIf);
+    add(u"Only if the node reports \"%1\""_s, step.data.ifFact);
+    add(u"Unless the node reports \"%1\""_s, step.data.unlessFact);
+    notes.append(step.span == procedure::Span::Outage ? u"Part of the outage"_s
+                 : step.takesVoterAway                ? u"Takes the node out of service"_s
                                                       : QString());
     if (const auto* manual = step.act ? std::get_if<act::Manual>(&*step.act) : nullptr) {
         QStringList lines{
             Text::sentences(notes).english(),
-            u"Manual step: %1"_qs.arg(manual->instructions.english().trimmed()), step.guide.link,
+            u"Manual step: %1"_s.arg(manual->instructions.english().trimmed()), step.guide.link,
             step.guide.lookFor.isEmpty() ? QString()
-                                         : u"Look for: %1"_qs.arg(step.guide.lookFor.english()),
+                                         : u"Look for: %1"_s.arg(step.guide.lookFor.english()),
             manual->question.english()};
         lines.removeAll(QString());
         return lines.join(u'\n');
     }
-    add(u"Waits for: %1"_qs, step.waitsFor.english());
+    add(u"Waits for: %1"_s, step.waitsFor.english());
     return Text::sentences(notes).english();
 }
 
@@ -79,16 +79,16 @@ doc::Facts commandFacts(const SameCommand& steps, ScriptListing& scripts)
             return std::ranges::count(commandIn(step->act)->variables, variable) == 0;
         });
     });
-    doc::Facts facts{{{u"Runs on"_qs, command.host},
-                      {command.run.isRequest ? u"Request"_qs : u"Command"_qs,
-                       scripts.ownPart(command.run), true},
-                      {u"Check"_qs, scripts.ownPart(command.check), true},
-                      {u"Variables"_qs, variableLines(common), true}}};
+    doc::Facts facts{
+        {{u"Runs on"_s, command.host},
+         {command.run.isRequest ? u"Request"_s : u"Command"_s, scripts.ownPart(command.run), true},
+         {u"Check"_s, scripts.ownPart(command.check), true},
+         {u"Variables"_s, variableLines(common), true}}};
     for (const procedure::PlanStep* step : steps) {
         Variables own = commandIn(step->act)->variables;
         std::erase_if(own,
                       [&common](const auto& variable) { return common.contains(variable.first); });
-        facts.items.push_back({u"In step %1"_qs.arg(step->id.value), variableLines(own), true});
+        facts.items.push_back({u"In step %1"_s.arg(step->id.value), variableLines(own), true});
     }
     return facts;
 }
@@ -97,44 +97,44 @@ doc::Facts commandFacts(const SameCommand& steps, ScriptListing& scripts)
 
 QString placeOf(const procedure::PlanStep& step)
 {
-    return step.node ? step.node->value : u"cluster"_qs;
+    return step.node ? step.node->value : u"cluster"_s;
 }
 
 void addRunbook(doc::Document& out, const procedure::Plan& plan)
 {
     const procedure::PlanStep* noReturn = procedure::noReturnStep(plan);
     std::vector<SameCommand> commands;
-    doc::Table steps{u"Step,Node,Action,Details,Estimate,Timeout"_qs.split(u',')};
+    doc::Table steps{u"Step,Node,Action,Details,Estimate,Timeout"_s.split(u',')};
     for (const procedure::PlanStep& step : plan.steps) {
         QString notes =
-            (&step == noReturn ? u"Point of no return. "_qs : QString()) + stepNotes(step);
+            (&step == noReturn ? u"Point of no return. "_s : QString()) + stepNotes(step);
         if (const act::Command* command = commandIn(step.act)) {
-            notes += u" See command %1."_qs.arg(fileCommand(commands, step, *command));
+            notes += u" See command %1."_s.arg(fileCommand(commands, step, *command));
         }
         steps.rows.push_back(
             {{step.id.value, placeOf(step), step.title.english(), notes.trimmed(),
               step.expected >= Seconds(1) ? toDurationText(step.expected) : QString(),
               toDurationText(step.limit)},
-             &step == noReturn ? u"marked"_qs : QString()});
+             &step == noReturn ? u"marked"_s : QString()});
     }
     out.add(
-        doc::Heading{u"Runbook"_qs, doc::Heading::Level::Part},
+        doc::Heading{u"Runbook"_s, doc::Heading::Level::Part},
         doc::Paragraph{
-            u"If a step fails or times out, the run stops and waits for the operator. A node that becomes the leader may be postponed."_qs},
+            u"If a step fails or times out, the run stops and waits for the operator. A node that becomes the leader may be postponed."_s},
         std::move(steps));
     if (doc::Table updates = updatesTable(procedure::plannedUpdates(plan)); !updates.rows.empty()) {
-        out.add(doc::Heading{u"Package updates"_qs}, std::move(updates));
+        out.add(doc::Heading{u"Package updates"_s}, std::move(updates));
     }
     doc::Facts inputs{sourceFacts(plan)};
-    inputs.items.push_back({u"Parameters"_qs, variableLines(plan.parameters), true});
-    out.add(doc::Heading{u"Inputs"_qs}, std::move(inputs));
+    inputs.items.push_back({u"Parameters"_s, variableLines(plan.parameters), true});
+    out.add(doc::Heading{u"Inputs"_s}, std::move(inputs));
     if (!commands.empty()) {
-        out.add(doc::Heading{u"Commands"_qs});
+        out.add(doc::Heading{u"Commands"_s});
     }
     ScriptListing scripts;
     for (int number = 0; const SameCommand& same : commands) {
         out.add(
-            doc::Heading{u"%1. %2"_qs.arg(QString::number(++number), same.front()->title.english()),
+            doc::Heading{u"%1. %2"_s.arg(QString::number(++number), same.front()->title.english()),
                          doc::Heading::Level::Item},
             commandFacts(same, scripts));
     }

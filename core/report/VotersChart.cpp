@@ -111,15 +111,15 @@ doc::Block votersChart(run::RunView view, TimePoint now)
     view.votersSeen = run::votersWithGaps(view);
     const bool hasVoters = countsVoters(view.cluster.rules);
     if (view.votersSeen.empty()) {
-        return doc::Paragraph{hasVoters ? u"The voters were not observed."_qs
-                                        : u"The nodes were not observed."_qs};
+        return doc::Paragraph{hasVoters ? u"The voters were not observed."_s
+                                        : u"The nodes were not observed."_s};
     }
     constexpr double kEnd = kWidth - kRight;
     constexpr int kGridLinesMax = 8;
     const Scale scale = scaleOf(view, now);
     const double needed = scale.y(view.majority);
     doc::Figure out{wordsOf(view) + u'.', kHeight};
-    out.labels = {{{kEnd, needed + 12}, hasVoters ? u"quorum"_qs : u"minimum"_qs, true},
+    out.labels = {{{kEnd, needed + 12}, hasVoters ? u"quorum"_s : u"minimum"_s, true},
                   {{kLeft, kHeight - 10}, timeText(scale.from)},
                   {{kEnd, kHeight - 10}, timeText(scale.from + scale.span), true}};
     for (int voters = scale.votersMax; voters >= 0; voters -= 1 + scale.votersMax / kGridLinesMax) {

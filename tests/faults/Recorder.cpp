@@ -24,7 +24,7 @@ QJsonObject recordOf(const platform::Trial& trial, const systems::Findings& find
         answer.remove(u"json"); // it follows from the text
         answers[name] = answer;
     }
-    return {{u"settings"_qs, settings}, {u"answers"_qs, answers}};
+    return {{u"settings"_s, settings}, {u"answers"_s, answers}};
 }
 
 int record(service::ClusterService& cluster)

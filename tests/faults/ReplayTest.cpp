@@ -24,7 +24,7 @@ protected:
     {
         const QJsonObject host = hosts[name].toObject();
         if (host.isEmpty()) {
-            return fail(ErrorKind::Transport, u"no-answer"_qs, u"No response"_qs);
+            return fail(ErrorKind::Transport, u"no-answer"_s, u"No response"_s);
         }
         systems::Findings findings{.isFound = true};
         for (const QString& id : host[u"settings"].toObject().keys()) {
@@ -45,7 +45,7 @@ protected:
     {
         ClusterStatus status;
         status.identity = {
-            .system = SystemKind{system}, .platform = u"described"_qs, .rules = definition->rules};
+            .system = SystemKind{system}, .platform = u"described"_s, .rules = definition->rules};
         ClusterSnapshot snapshot{.identity = status.identity};
         for (const QString& name : hosts.keys()) {
             NodeRecord node{
@@ -87,13 +87,13 @@ protected:
 
     QString system = test::text(GetParam().first);
     systems::DefinitionPtr definition =
-        systems::readDefinition(u":/quorate/systems/"_qs + system).value();
+        systems::readDefinition(u":/quorate/systems/"_s + system).value();
     systems::Jq jq{definition};
 };
 
 TEST_P(FaultReplay, TheVerdictAgreesWithTheClientAndTheAdviceIsTheOneThatWorked)
 {
-    QFile file(test::sourcePath(u"tests/faults/recorded/%1.jsonl"_qs.arg(system)));
+    QFile file(test::sourcePath(u"tests/faults/recorded/%1.jsonl"_s.arg(system)));
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     const QByteArrayList states = file.readAll().trimmed().split('\n');
     EXPECT_EQ(states.size(), GetParam().second) << "only states that have passed are recorded";

@@ -36,14 +36,14 @@ TEST(Admission, ARunWhoseNodeStaysOnItsOldVersionDoesNotSucceed)
                        .throughJson = true};
     Driver driver(plan, test::kAll, old);
     const Outcome outcome = driver.run();
-    EXPECT_EQ(outcome.attention, u"target-not-reached"_qs);
+    EXPECT_EQ(outcome.attention, u"target-not-reached"_s);
     EXPECT_TRUE(outcome.violations.empty());
     const run::RunState replayed =
-        run::replay(plan, RunId{u"simulated"_qs}, driver.records()).value();
+        run::replay(plan, RunId{u"simulated"_s}, driver.records()).value();
     ASSERT_TRUE(replayed.attention);
     EXPECT_TRUE(replayed.attention->isFailure());
-    EXPECT_TRUE(replayed.attention->title.english().contains(plan.steps[0].node->value
-                                                             + u" is running"_qs));
+    EXPECT_TRUE(
+        replayed.attention->title.english().contains(plan.steps[0].node->value + u" is running"_s));
 }
 
 TEST(Admission, TheCheckOfTheTargetVersionSurvivesAnInterruptionAtEveryRecord)
@@ -63,15 +63,15 @@ TEST(Admission, TheCheckOfTheTargetVersionSurvivesAnInterruptionAtEveryRecord)
 TEST(Admission, AViolationIsExplainedInASentence)
 {
     Plan plan = test::mssPlan(3);
-    plan.steps.push_back({.id = StepId{u"9999"_qs},
-                          .title = u"Cordon"_qs,
+    plan.steps.push_back({.id = StepId{u"9999"_s},
+                          .title = u"Cordon"_s,
                           .node = plan.order.front(),
                           .act = act::Cordon{},
                           .limit = Seconds(600)});
     const Summary summary = simulateForAdmission(plan);
     ASSERT_EQ(summary.violations.size(), 1U);
     EXPECT_EQ(summary.violations.front().sentence.english(),
-              u"The run would leave a node cordoned, even without a fault"_qs);
+              u"The run would leave a node cordoned, even without a fault"_s);
 }
 
 TEST(Admission, APlanThatCannotSucceedIsSafeButSaysSo)
@@ -79,21 +79,21 @@ TEST(Admission, APlanThatCannotSucceedIsSafeButSaysSo)
     const Summary summary = simulateForAdmission(test::cmPlan(2));
     EXPECT_TRUE(summary.violations.empty());
     EXPECT_TRUE(summary.cannotSucceed);
-    EXPECT_TRUE(summary.stop.english().contains(u"quorum"_qs))
+    EXPECT_TRUE(summary.stop.english().contains(u"quorum"_s))
         << summary.stop.english().toStdString();
 }
 
 TEST(Admission, FaultsThatTheClusterCannotReportDoNotCountAgainstAPlan)
 {
     Plan plan = installOnlyPlan();
-    plan.warnings.push_back({u"version-unverified"_qs, Severity::Warning, {}});
+    plan.warnings.push_back({u"version-unverified"_s, Severity::Warning, {}});
     for (auto& [node, version] : plan.sourceVersions) {
         version = {};
     }
     for (const FaultKind kind : {FaultKind::ReturnsOld, FaultKind::VerifyFails}) {
         const Scenario unseen{.faults = {{kind, 0, *plan.steps[0].node}}};
         EXPECT_THAT(Driver(plan, test::kAll, unseen).run().violations,
-                    testing::Contains(u"false-success"_qs));
+                    testing::Contains(u"false-success"_s));
     }
     EXPECT_TRUE(simulateForAdmission(plan).violations.empty());
 }
@@ -106,7 +106,7 @@ TEST(Admission, ALargerClusterGetsFewerRunsAndAtLastOnlyAPart)
     EXPECT_GT(small.runs, medium.runs);
     EXPECT_GT(medium.runs, 0);
     EXPECT_TRUE(medium.stop.isEmpty());
-    EXPECT_TRUE(large.stop.english().startsWith(u"The simulation covers only"_qs));
+    EXPECT_TRUE(large.stop.english().startsWith(u"The simulation covers only"_s));
     EXPECT_TRUE(large.violations.empty());
     EXPECT_FALSE(large.cannotSucceed);
 }

@@ -24,11 +24,11 @@ QString guideFile(const QString& path)
 
 QStringList guideExamples()
 {
-    const QRegularExpression block(u"```yaml\\n(.*?)```"_qs,
+    const QRegularExpression block(u"```yaml\\n(.*?)```"_s,
                                    QRegularExpression::DotMatchesEverythingOption);
     QStringList examples;
-    for (const QString& page : QDir(test::sourcePath(u"docs/guide"_qs)).entryList({u"*.md"_qs})) {
-        for (const auto& match : block.globalMatch(guideFile(u"docs/guide/"_qs + page))) {
+    for (const QString& page : QDir(test::sourcePath(u"docs/guide"_s)).entryList({u"*.md"_s})) {
+        for (const auto& match : block.globalMatch(guideFile(u"docs/guide/"_s + page))) {
             examples.append(match.captured(1));
         }
     }
@@ -37,9 +37,9 @@ QStringList guideExamples()
 
 QString finishedTemplate()
 {
-    return guideFile(u"resources/system-template/system.yaml"_qs)
-        .replace(u"@ID@"_qs, u"shop"_qs)
-        .remove(QRegularExpression(u"unfinished: .*\\n"_qs));
+    return guideFile(u"resources/system-template/system.yaml"_s)
+        .replace(u"@ID@"_s, u"shop"_s)
+        .remove(QRegularExpression(u"unfinished: .*\\n"_s));
 }
 
 QString indentedBy(int spaces, const QString& lines)
@@ -57,21 +57,21 @@ struct ExampleFiles {
 ExampleFiles filesAround(const QString& example)
 {
     const QString base = finishedTemplate();
-    const QString own = u"format: 1\nid: shop-own\ntitle: Own\nsystem: shop\n"_qs;
+    const QString own = u"format: 1\nid: shop-own\ntitle: Own\nsystem: shop\n"_s;
     if (example.startsWith(u"format: 2")) {
         return {example};
     }
     if (example.startsWith(u"format: 1")) {
-        return {guideExamples().filter(u"id: galera\n"_qs).value(0), example};
+        return {guideExamples().filter(u"id: galera\n"_s).value(0), example};
     }
     if (example.startsWith(u"answers:")) {
-        return {QString(base).replace(u"  answers:\n"_qs, indentedBy(2, example))};
+        return {QString(base).replace(u"  answers:\n"_s, indentedBy(2, example))};
     }
     if (example.startsWith(u"procedures:")) {
         return {base + example + uR"(actions:
   move-leader: {run: 'true', hands-over: true}
   take-backup: {run: 'true', backup: shop.tar}
-)"_qs};
+)"_s};
     }
     if (example.startsWith(u"tasks:")) {
         return {base + example + uR"(actions:
@@ -79,23 +79,23 @@ ExampleFiles filesAround(const QString& example)
   has-restarted: {check: 'true'}
 procedures:
   join: {like: restart, title: Join, parameters: [{id: new-node, type: text, title: Node}]}
-)"_qs};
+)"_s};
     }
     if (example.startsWith(u"values:")) {
-        const QStringList parts = example.split(u"# in a block:\n"_qs);
-        return {base + u"actions: {read-limit: {run: 'true', takes-node-away: false}}\n"_qs,
-                own + u"needs-package: false\n"_qs + parts.value(0)
-                    + u"steps:\n  - on-nodes:\n      steps:\n"_qs + indentedBy(8, parts.value(1))};
+        const QStringList parts = example.split(u"# in a block:\n"_s);
+        return {base + u"actions: {read-limit: {run: 'true', takes-node-away: false}}\n"_s,
+                own + u"needs-package: false\n"_s + parts.value(0)
+                    + u"steps:\n  - on-nodes:\n      steps:\n"_s + indentedBy(8, parts.value(1))};
     }
     if (example.startsWith(u"- outage:")) {
         return {base + uR"(actions:
   stop: {run: 'true'}
   start: {run: 'true', takes-node-away: false}
-)"_qs,
+)"_s,
                 own + uR"(users: {cut-off: true, impact: All nodes stop.}
 obligations: [{id: backend, title: Start the back end}]
 steps:
-)"_qs + indentedBy(2, example)};
+)"_s + indentedBy(2, example)};
     }
     return {base + example};
 }
@@ -103,9 +103,9 @@ steps:
 void expectToSimulate(const ExampleFiles& files)
 {
     const test::TempDir folder;
-    folder.write(u"system.yaml"_qs, files.system.toUtf8());
+    folder.write(u"system.yaml"_s, files.system.toUtf8());
     if (!files.procedure.isEmpty()) {
-        folder.write(u"own.yaml"_qs, files.procedure.toUtf8());
+        folder.write(u"own.yaml"_s, files.procedure.toUtf8());
     }
     const auto definition = systems::readDefinition(folder.path());
     ASSERT_TRUE(definition) << describe(definition.error()).english().toStdString();
@@ -127,7 +127,7 @@ TEST(Guide, EveryExamplePassesTheSimulation)
     QStringList examples = guideExamples();
     const auto isRecording = [](const QString& example) { return example.startsWith(u"like:"); };
     examples.removeIf(isRecording);
-    ASSERT_FALSE(examples.filter(u"resume: {"_qs).isEmpty());
+    ASSERT_FALSE(examples.filter(u"resume: {"_s).isEmpty());
     for (const QString& example : examples) {
         SCOPED_TRACE(example.toStdString());
         expectToSimulate(filesAround(example));

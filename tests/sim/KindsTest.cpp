@@ -25,31 +25,29 @@ protected:
         definition.format = 2;
         definition.sha256 = QByteArray(32, 'd');
         definition.rules = {AvailabilityRule{}};
-        definition.kinds = {{u"learner"_qs, {.isVoter = false}},
-                            {u"witness"_qs, {.isUpgraded = false}},
-                            {u"delayed"_qs, {}}};
-        definition.actions[u"install"_qs] = {.action = u"install"_qs,
-                                             .run = {u"install $unit"_qs},
-                                             .installs = true,
-                                             .restarts = act::Command::Restarts::Service};
-        definition.actions[u"restart"_qs] = {.action = u"restart"_qs,
-                                             .run = {u"restart"_qs},
-                                             .restarts = act::Command::Restarts::Service};
-        definition.actions[u"switch"_qs] = {.action = u"switch"_qs,
-                                            .run = {u"switch"_qs},
-                                            .takesNodeAway = false,
-                                            .handsOver = true};
-        definition.actions[u"note"_qs] = {
-            .action = u"note"_qs, .run = {u"note"_qs}, .takesNodeAway = false};
+        definition.kinds = {{u"learner"_s, {.isVoter = false}},
+                            {u"witness"_s, {.isUpgraded = false}},
+                            {u"delayed"_s, {}}};
+        definition.actions[u"install"_s] = {.action = u"install"_s,
+                                            .run = {u"install $unit"_s},
+                                            .installs = true,
+                                            .restarts = act::Command::Restarts::Service};
+        definition.actions[u"restart"_s] = {.action = u"restart"_s,
+                                            .run = {u"restart"_s},
+                                            .restarts = act::Command::Restarts::Service};
+        definition.actions[u"switch"_s] = {
+            .action = u"switch"_s, .run = {u"switch"_s}, .takesNodeAway = false, .handsOver = true};
+        definition.actions[u"note"_s] = {
+            .action = u"note"_s, .run = {u"note"_s}, .takesNodeAway = false};
     }
 
-    static NodeId host(int number) { return {u"h%1"_qs.arg(number)}; }
+    static NodeId host(int number) { return {u"h%1"_s.arg(number)}; }
 
     /// Hosts h1, h2, … of these kinds, all healthy. The last one leads.
     void connect(const QByteArray& kinds, const QByteArray& output = {})
     {
         hosts.clear();
-        snapshot = {.identity = {.system = {u"db"_qs},
+        snapshot = {.identity = {.system = {u"db"_s},
                                  .rules = definition.rules,
                                  .definitionSha256 = definition.sha256}};
         for (const QByteArray& kind : kinds.split(' ')) {
@@ -66,9 +64,9 @@ protected:
 
     void answer(int number, const QByteArray& fields)
     {
-        QVariantMap output{{u"ready"_qs, true},
-                           {u"version"_qs, u"1.0.0"_qs},
-                           {u"leader"_qs, number == std::ssize(hosts)}};
+        QVariantMap output{{u"ready"_s, true},
+                           {u"version"_s, u"1.0.0"_s},
+                           {u"leader"_s, number == std::ssize(hosts)}};
         output.insert(QJsonDocument::fromJson('{' + fields + '}').object().toVariantMap());
         const auto seen = systems::observationFrom(QJsonObject::fromVariantMap(output), {},
                                                    host(number), hosts, definition);
@@ -80,10 +78,9 @@ protected:
     void usePrimary(const QString& voters)
     {
         definition.rules = {
-            AvailabilityRule::parse(u"exactly-one primary [kinds: member]"_qs).value(),
-            AvailabilityRule::parse(u"at-least 1 replica [kinds: member] [min-hosts: 3]"_qs)
-                .value(),
-            AvailabilityRule::parse(u"majority etcd [kinds: %1]"_qs.arg(voters)).value()};
+            AvailabilityRule::parse(u"exactly-one primary [kinds: member]"_s).value(),
+            AvailabilityRule::parse(u"at-least 1 replica [kinds: member] [min-hosts: 3]"_s).value(),
+            AvailabilityRule::parse(u"majority etcd [kinds: %1]"_s.arg(voters)).value()};
     }
 
     [[nodiscard]] quorum::Assessment assessed() const { return quorum::assess(snapshot, {}); }
@@ -118,7 +115,7 @@ steps: [{on-one: {steps: [{do: run, action: note, title: N, limit: 2 min}]}},)"
             + blocks
             + "{once: {steps: [{do: wait-all-ready, title: A, limit: 5 min}]}}]\nneeds-package: "
             + (blocks.contains("install") ? "true" : "false");
-        return procedure::parseProcedure(text, u"db.yaml"_qs,
+        return procedure::parseProcedure(text, u"db.yaml"_s,
                                          [this](const QString&) { return &definition; })
             .and_then([this](const procedure::Procedure& read) {
                 method = read;
@@ -129,8 +126,8 @@ steps: [{on-one: {steps: [{do: run, action: note, title: N, limit: 2 min}]}},)"
     static Package package()
     {
         Package made;
-        made.manifest.name = u"db"_qs;
-        made.manifest.system = {u"db"_qs};
+        made.manifest.name = u"db"_s;
+        made.manifest.system = {u"db"_s};
         made.manifest.version = {1, 1, 0};
         made.sha256 = QByteArray(32, 'p');
         return made;
@@ -143,7 +140,7 @@ steps: [{on-one: {steps: [{do: run, action: note, title: N, limit: 2 min}]}},)"
         for (const procedure::PlanWarning& warning : plan->warnings) {
             EXPECT_EQ(warning.severity, Severity::Info) << warning.id.toStdString();
         }
-        const auto saved = procedure::planFromYaml(procedure::toYaml(*plan), u"plan"_qs).value();
+        const auto saved = procedure::planFromYaml(procedure::toYaml(*plan), u"plan"_s).value();
         EXPECT_TRUE(procedure::judgePlan(saved, &method, snapshot, package(), options));
         EXPECT_TRUE(run::snapshotFromJson(run::toJson(snapshot)).value() == snapshot);
         EXPECT_EQ(Driver(saved, {}, {}).run().phase, run::RunPhase::Succeeded);
@@ -173,7 +170,7 @@ TEST_F(Kinds, ALearnerIsUpgradedButNotCounted)
     connect("member member member member", R"("voters": 3)");
     EXPECT_EQ(assessed().state, ClusterState::Unknown);
     answer(1, R"("voters": 3, "kind": "learner")");
-    EXPECT_EQ(assessed().sentence.head.english(), u"3 of 3 voters ready"_qs);
+    EXPECT_EQ(assessed().sentence.head.english(), u"3 of 3 voters ready"_s);
     EXPECT_TRUE(assessed().disagreements.empty());
     expectSafe(planned(), {host(1), host(2), host(3), host(4)});
     EXPECT_EQ(planned().value().steps.front().node, host(2));
@@ -203,7 +200,7 @@ TEST_F(Kinds, AWitnessVotesButGetsNoPackage)
     context.package = package().id();
     context.targetVersion = package().manifest.version;
     for (const QString& id :
-         {u"package-staged-everywhere"_qs, u"versions-supported"_qs, u"disk-free"_qs}) {
+         {u"package-staged-everywhere"_s, u"versions-supported"_s, u"disk-free"_s}) {
         procedure::CheckSpec spec;
         spec.id = id;
         EXPECT_EQ(procedure::runChecks({spec}, snapshot, context).front().node, host(2));
@@ -215,7 +212,7 @@ TEST_F(Kinds, AWitnessVotesButGetsNoPackage)
 
 TEST_F(Kinds, NeitherAWitnessNorADelayedReplicaTakesOver)
 {
-    usePrimary(u"member witness delayed"_qs);
+    usePrimary(u"member witness delayed"_s);
     connect("witness delayed member", R"("roles": ["etcd"])");
     EXPECT_EQ(assessed().state, ClusterState::AtRisk);
     EXPECT_EQ(gate(2), Verdict::Yes);
@@ -232,7 +229,7 @@ TEST_F(Kinds, NeitherAWitnessNorADelayedReplicaTakesOver)
 
 TEST_F(Kinds, ARuleCountsOnlyItsKinds)
 {
-    usePrimary(u"witness"_qs);
+    usePrimary(u"witness"_s);
     connect("witness witness witness member member", R"("roles": ["etcd"], "voters": 3)");
     expectSafe(planned(), {host(4), host(5)});
     answer(1, R"("ready": false)");
@@ -247,20 +244,20 @@ TEST_F(Kinds, ARuleCountsOnlyItsKinds)
 
 TEST_F(Kinds, UnlistedVotersCountWhileEveryNodeVouchesForThem)
 {
-    usePrimary(u"member"_qs);
+    usePrimary(u"member"_s);
     connect("member member", R"("roles": ["etcd"], "voters": 3, "votersReady": 3)");
     expectSafe(planned(), {host(1), host(2)});
     EXPECT_EQ(planned().value().majority(), 1);
     answer(1, R"("roles": ["etcd"], "voters": 3, "votersReady": 2)");
     EXPECT_EQ(gate(1), Verdict::No);
-    usePrimary(u"witness"_qs);
+    usePrimary(u"witness"_s);
     connect("member member", R"("voters": 3, "votersReady": 1)");
     EXPECT_EQ(assessed().state, ClusterState::Lost);
 }
 
 TEST_F(Kinds, TwoOwnersOfASecondAddressBreakTheRule)
 {
-    usePrimary(u"witness"_qs);
+    usePrimary(u"witness"_s);
     connect("member member", R"("owns": ["192.0.2.7"])");
     EXPECT_EQ(assessed().state, ClusterState::Lost);
     EXPECT_THAT(assessed().sentence.text().english().toStdString(),
@@ -276,10 +273,10 @@ TEST_F(Kinds, EachSelectsByKindAndRole)
     expectSafe(
         planned(each("restart", "kinds: [member], ") + each("restart", "kinds: [witness], ")),
         {host(1), host(2), host(3)});
-    EXPECT_EQ(planned(each("restart", "kinds: [learner], ")).error().code, u"wrong-cluster"_qs);
-    EXPECT_EQ(planned(each("restart", "kinds: [lerner], ")).error().code, u"bad-procedure"_qs);
+    EXPECT_EQ(planned(each("restart", "kinds: [learner], ")).error().code, u"wrong-cluster"_s);
+    EXPECT_EQ(planned(each("restart", "kinds: [lerner], ")).error().code, u"bad-procedure"_s);
     options.nodes = {host(1), host(2)};
-    EXPECT_EQ(planned(each("restart", "kinds: [member], ")).error().code, u"wrong-cluster"_qs);
+    EXPECT_EQ(planned(each("restart", "kinds: [member], ")).error().code, u"wrong-cluster"_s);
 }
 
 TEST_F(Kinds, TheSummaryListsTheNodesAsTheirTurnsCome)
@@ -289,7 +286,7 @@ TEST_F(Kinds, TheSummaryListsTheNodesAsTheirTurnsCome)
         planned(each("restart", "kinds: [member], ") + each("restart", "kinds: [witness], "));
     EXPECT_TRUE(procedure::summarise(plan.value(), {})
                     .order.english()
-                    .startsWith(u"%1, %2, %3"_qs.arg(host(2).value, host(3).value, host(1).value)));
+                    .startsWith(u"%1, %2, %3"_s.arg(host(2).value, host(3).value, host(1).value)));
 }
 
 TEST_F(Kinds, APauseNamesANodeThatIsDrainedButStillVotes)
@@ -298,9 +295,9 @@ TEST_F(Kinds, APauseNamesANodeThatIsDrainedButStillVotes)
     run::RunState state;
     state.current = 0;
     state.steps.resize(planned().value().steps.size());
-    state.obligations = {{.title = u"Cordoned"_qs, .openedAt = TimePoint(), .node = host(2)}};
+    state.obligations = {{.title = u"Cordoned"_s, .openedAt = TimePoint(), .node = host(2)}};
     const auto namesNode = [&] {
-        return run::attentionFor(planned().value(), state, u"paused"_qs, {})
+        return run::attentionFor(planned().value(), state, u"paused"_s, {})
             .unharmed.english()
             .contains(host(2).value);
     };
@@ -315,34 +312,33 @@ TEST_F(Kinds, ANodeThatCannotBeAskedIsUnknown)
     connect("member member member", unknown);
     EXPECT_EQ(
         assessed().sentence.text().english(),
-        u"Quorate cannot query any node. h1: Set cert-file. The state of the cluster is unknown."_qs);
-    EXPECT_EQ(planned().error().cure.english(), u"Set cert-file"_qs);
+        u"Quorate cannot query any node. h1: Set cert-file. The state of the cluster is unknown."_s);
+    EXPECT_EQ(planned().error().cure.english(), u"Set cert-file"_s);
     answer(1, R"("version": null)");
     EXPECT_EQ(assessed().ready, 1);
     EXPECT_EQ(assessed().state, ClusterState::Unknown);
-    EXPECT_EQ(assessed().reasons.first().english(),
-              u"h2 is in an unknown state (Set cert-file)"_qs);
+    EXPECT_EQ(assessed().reasons.first().english(), u"h2 is in an unknown state (Set cert-file)"_s);
     EXPECT_EQ(gate(1), Verdict::Unknown);
 }
 
 TEST_F(Kinds, APlanPinsEachHostsSettingsAndHeedsItsRefusals)
 {
     connect("witness member member");
-    definition.actions[u"install"_qs].host = u"$balancer"_qs;
-    options.variables = {{u"unit"_qs, u"db"_qs}, {u"balancer"_qs, u"lb"_qs}};
-    options.hosts[host(1)].refusals[u"install"_qs] = u"It has no database"_qs;
-    options.hosts[host(2)].variables[u"unit"_qs] = u"db@2"_qs;
+    definition.actions[u"install"_s].host = u"$balancer"_s;
+    options.variables = {{u"unit"_s, u"db"_s}, {u"balancer"_s, u"lb"_s}};
+    options.hosts[host(1)].refusals[u"install"_s] = u"It has no database"_s;
+    options.hosts[host(2)].variables[u"unit"_s] = u"db@2"_s;
     const auto plan =
-        procedure::planFromYaml(procedure::toYaml(planned().value()), u"plan"_qs).value();
+        procedure::planFromYaml(procedure::toYaml(planned().value()), u"plan"_s).value();
     const auto install =
         std::get<act::Command>(actFromJson(toJson(plan.steps.at(4).act.value())).value());
-    EXPECT_EQ(install.host, u"$balancer"_qs);
-    EXPECT_EQ(install.variables, (Variables{{u"unit"_qs, u"db@2"_qs}, {u"balancer"_qs, u"lb"_qs}}));
+    EXPECT_EQ(install.host, u"$balancer"_s);
+    EXPECT_EQ(install.variables, (Variables{{u"unit"_s, u"db@2"_s}, {u"balancer"_s, u"lb"_s}}));
     EXPECT_EQ(commandIn(plan.steps.at(9).act)->variables, options.variables);
-    options.hosts[host(3)].variables[u"unit"_qs] = u"moved"_qs;
+    options.hosts[host(3)].variables[u"unit"_s] = u"moved"_s;
     EXPECT_EQ(procedure::judgePlan(plan, &method, snapshot, package(), options).error().code,
-              u"plan-outdated"_qs);
-    options.hosts[host(3)].refusals[u"install"_qs] = u"It runs in a container"_qs;
+              u"plan-outdated"_s);
+    options.hosts[host(3)].refusals[u"install"_s] = u"It runs in a container"_s;
     EXPECT_THAT(planned().error().message.english().toStdString(),
                 HasSubstr("h3: It runs in a container"));
 }
@@ -350,27 +346,27 @@ TEST_F(Kinds, APlanPinsEachHostsSettingsAndHeedsItsRefusals)
 TEST_F(Kinds, APlanForFiftyHostsHasEachLongScriptOnce)
 {
     connect(QByteArray("member ").repeated(50).trimmed());
-    const QString script = u"f() {\n\techo 'größe: #' \n\n}\n"_qs.repeated(2200) + u"last line"_qs;
-    definition.actions[u"install"_qs].run.text = script;
+    const QString script = u"f() {\n\techo 'größe: #' \n\n}\n"_s.repeated(2200) + u"last line"_s;
+    definition.actions[u"install"_s].run.text = script;
     QByteArray text = procedure::toYaml(planned().value());
     EXPECT_EQ(text.count("\n    last line\n"), 1);
     EXPECT_LT(text.size(), 160'000);
-    const auto read = procedure::planFromYaml(text, u"plan"_qs).value();
+    const auto read = procedure::planFromYaml(text, u"plan"_s).value();
     EXPECT_TRUE(commandIn(read.steps.at(249).act)->run.text == script);
-    EXPECT_EQ(procedure::planFromYaml(text.replace("last line", "other"), u"plan"_qs).error().code,
-              u"plan-hash-mismatch"_qs);
+    EXPECT_EQ(procedure::planFromYaml(text.replace("last line", "other"), u"plan"_s).error().code,
+              u"plan-hash-mismatch"_s);
 }
 
 TEST_F(Kinds, NoticesNeedNoConsentAndDoNotOutdateSavedPlans)
 {
     connect("member member member");
-    EXPECT_EQ(notice(u"no-handover"_qs) + notice(u"version-format"_qs) + notice(u"version-path"_qs),
+    EXPECT_EQ(notice(u"no-handover"_s) + notice(u"version-format"_s) + notice(u"version-path"_s),
               "");
     connect("member member member", R"("version": "0.9.1-MariaDB-0")");
-    definition.actions[u"switch"_qs].handsOver = false;
-    EXPECT_THAT(notice(u"no-handover"_qs), HasSubstr("h3"));
-    EXPECT_THAT(notice(u"version-format"_qs), HasSubstr("running-version"));
-    EXPECT_EQ(notice(u"version-path"_qs), "Stop all jobs first.");
+    definition.actions[u"switch"_s].handsOver = false;
+    EXPECT_THAT(notice(u"no-handover"_s), HasSubstr("h3"));
+    EXPECT_THAT(notice(u"version-format"_s), HasSubstr("running-version"));
+    EXPECT_EQ(notice(u"version-path"_s), "Stop all jobs first.");
     procedure::Plan older = planned().value();
     EXPECT_THAT(Text::sentences(procedure::summarise(older, {}).risks).english().toStdString(),
                 HasSubstr("running-version"));

@@ -20,29 +20,29 @@ void expectEditsShown(const ShowEdit& shown)
     };
     const std::vector<std::pair<const char*, PlanEdit>> edits{
         {"\\+ +edited", [&](Plan& plan) { command(plan).run.text.prepend(u"edited\n"); }},
-        {"\\+ +edited", [&](Plan& plan) { command(plan).check.text = u"edited"_qs; }},
+        {"\\+ +edited", [&](Plan& plan) { command(plan).check.text = u"edited"_s; }},
         {"\\+ +PATH: edited",
-         [&](Plan& plan) { command(plan).variables[u"PATH"_qs] = u"edited"_qs; }},
-        {"\\+ +host: edited", [&](Plan& plan) { command(plan).host = u"edited"_qs; }},
+         [&](Plan& plan) { command(plan).variables[u"PATH"_s] = u"edited"_s; }},
+        {"\\+ +host: edited", [&](Plan& plan) { command(plan).host = u"edited"_s; }},
         {"\\+ +traits:", [&](Plan& plan) { command(plan).takesNodeAway = false; }},
         {"is missing", [&](Plan& plan) { gate(plan)->kind = StepKind::Checks; }},
         {"- +rules:", [](Plan& plan) { plan.cluster.rules.clear(); }},
         {"- +checks:", [](Plan& plan) { plan.checks.clear(); }},
-        {"\\+ +repairs:", [](Plan& plan) { plan.policy.repairs.append(u"not-ready"_qs); }},
+        {"\\+ +repairs:", [](Plan& plan) { plan.policy.repairs.append(u"not-ready"_s); }},
         {"\\+ +stabilisation:", [](Plan& plan) { plan.stabilisation = Seconds(1); }},
         {"\\+ +undo: edited",
          [](Plan& plan) {
              plan.procedureSha256.fill('x');
-             plan.undo = u"edited"_qs;
+             plan.undo = u"edited"_s;
          }},
         {"^$",
          [&](Plan& plan) {
              plan.procedureSha256.fill('x');
-             gate(plan)->title = u"Reworded"_qs;
+             gate(plan)->title = u"Reworded"_s;
          }},
         {"^bad-plan", [&](Plan& plan) { gate(plan)->node.reset(); }},
-        {"^bad-plan", [&](Plan& plan) { gate(plan)->node = NodeId{u"stranger"_qs}; }},
-        {"^bad-plan", [](Plan& plan) { plan.package->files.front().name = u"../other"_qs; }}};
+        {"^bad-plan", [&](Plan& plan) { gate(plan)->node = NodeId{u"stranger"_s}; }},
+        {"^bad-plan", [](Plan& plan) { plan.package->files.front().name = u"../other"_s; }}};
     for (const auto& [pattern, edit] : edits) {
         EXPECT_THAT(shown(edit), testing::ContainsRegex(pattern));
     }

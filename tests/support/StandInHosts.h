@@ -17,12 +17,12 @@ public:
     {
         write("remote/id", "#!/bin/sh\necho 1000\n");
         write("local/config", "");
-        QFile::copy(sourcePath(u"tests/unit/system/stand-in-ssh.sh"_qs), path("local/ssh"));
+        QFile::copy(sourcePath(u"tests/unit/system/stand-in-ssh.sh"_s), path("local/ssh"));
         for (const char* program : {"local/ssh", "remote/id"}) {
             QFile::setPermissions(path(program), QFile::ReadOwner | QFile::ExeOwner);
         }
         // The shipped systems would examine this machine.
-        for (const QString& id : QDir(sourcePath(u"resources/systems"_qs))
+        for (const QString& id : QDir(sourcePath(u"resources/systems"_s))
                                      .entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
             define(id.toUtf8(), "poll: {answers: {up: {run: 'true'}}, jq: '{ready: false}'}\n");
         }

@@ -12,7 +12,7 @@ inline void runStandInServices(const StandInHosts& hosts)
 {
     constexpr qint64 kBytesMax = 64LL * 1024;
     for (const QByteArray name : {"system.yaml", "functions.sh"}) {
-        const QString path = sourcePath(u"resources/systems/service/"_qs + QString::fromUtf8(name));
+        const QString path = sourcePath(u"resources/systems/service/"_s + QString::fromUtf8(name));
         hosts.write("home/systems/service/" + name,
                     readPlainFile(path, kBytesMax).value().replace("sudo: true", "sudo: false"));
     }

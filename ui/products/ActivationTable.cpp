@@ -62,10 +62,10 @@ ActivationTable::ActivationTable(const UiContext& context, QWidget* page)
 {
     follow(m_nodes);
     makeView("productTable", tr("Products"),
-             {{.id = u"title"_qs, .title = tr("Product"), .stretch = true},
-              {.id = u"kind"_qs, .title = tr("Type"), .spare = 1},
-              {.id = u"version"_qs, .title = tr("Version")},
-              {.id = u"term"_qs, .title = tr("Licence")}});
+             {{.id = u"title"_s, .title = tr("Product"), .stretch = true},
+              {.id = u"kind"_s, .title = tr("Type"), .spare = 1},
+              {.id = u"version"_s, .title = tr("Version")},
+              {.id = u"term"_s, .title = tr("Licence")}});
 }
 
 bool ActivationTable::isOffered() const
@@ -150,7 +150,7 @@ ItemDetails ActivationTable::details(const QString& id)
             BarAction::Rank::Beside, whyNotChange())}};
     for (std::size_t at = 0; at < row.cells.size(); ++at) {
         const product::Cell& cell = row.cells[at];
-        const bool isAbsent = cell.text == Text(u"—"_qs);
+        const bool isAbsent = cell.text == Text(u"—"_s);
         shown.facts.push_back(
             factOf(m_matrix.names.at(qsizetype(at)),
                    {Text::join({isAbsent ? Text() : cell.text, cell.note}, " · "),

@@ -21,11 +21,11 @@ LicenceTable::LicenceTable(const UiContext& context, QWidget* page)
 {
     follow(m_licences);
     makeView("licenceTable", tr("Licences"),
-             {{.id = u"name"_qs, .title = tr("Licence"), .stretch = true},
-              {.id = u"state"_qs, .title = tr("State")},
-              {.id = u"term"_qs, .title = tr("Term")},
-              {.id = u"count"_qs, .title = tr("Count"), .numeric = true, .isOptional = true},
-              {.id = u"nodes"_qs, .title = tr("Nodes"), .spare = 1}});
+             {{.id = u"name"_s, .title = tr("Licence"), .stretch = true},
+              {.id = u"state"_s, .title = tr("State")},
+              {.id = u"term"_s, .title = tr("Term")},
+              {.id = u"count"_s, .title = tr("Count"), .numeric = true, .isOptional = true},
+              {.id = u"nodes"_s, .title = tr("Nodes"), .spare = 1}});
 }
 
 bool LicenceTable::isOffered() const

@@ -285,9 +285,9 @@ ItemDetails ProductsPane::chosenDetails()
         return {};
     }
     ItemDetails details = table->details(table->view().chosenId());
-    const auto redeploy = std::ranges::find(m_tasks, u"redeploy"_qs, &systems::Task::id);
+    const auto redeploy = std::ranges::find(m_tasks, u"redeploy"_s, &systems::Task::id);
     if (qobject_cast<ServiceTable*>(table) != nullptr && redeploy != m_tasks.end()) {
-        details.actions.push_back({u"redeployButton"_qs, tr("Redeploy…"),
+        details.actions.push_back({u"redeployButton"_s, tr("Redeploy…"),
                                    [this, task = *redeploy] { startTask(task); },
                                    BarAction::Rank::Beside});
     }

@@ -249,7 +249,7 @@ void PropertyDialog::onCellChanged(int row, int column)
         return;
     }
     const QTableWidgetItem* item = m_table->item(row, column);
-    const QString flag = item->checkState() == Qt::Checked ? u"true"_qs : u"false"_qs;
+    const QString flag = item->checkState() == Qt::Checked ? u"true"_s : u"false"_s;
     m_editor->edit(m_table->item(row, KeyColumn)->text(),
                    item->flags().testFlag(Qt::ItemIsEditable) ? item->text() : flag);
 }

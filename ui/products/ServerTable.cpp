@@ -48,9 +48,9 @@ ServerTable::ServerTable(const UiContext& context, QWidget* page)
 {
     follow(m_states);
     makeView("replicationTable", tr("Replication"),
-             {{.id = u"name"_qs, .title = tr("Server"), .stretch = true},
-              {.id = u"role"_qs, .title = tr("Replication"), .stretch = true},
-              {.id = u"tests"_qs, .title = tr("Tests passed"), .isOptional = true}});
+             {{.id = u"name"_s, .title = tr("Server"), .stretch = true},
+              {.id = u"role"_s, .title = tr("Replication"), .stretch = true},
+              {.id = u"tests"_s, .title = tr("Tests passed"), .isOptional = true}});
 }
 
 /// Only servers that are not clustered run this service.
@@ -58,7 +58,7 @@ bool ServerTable::isOffered() const
 {
     const auto runsIt = [](const NodeRecord& node) {
         return node.last
-               && std::ranges::count(node.last->self.services, u"replication"_qs, &ServiceState::id)
+               && std::ranges::count(node.last->self.services, u"replication"_s, &ServiceState::id)
                       > 0;
     };
     const auto status = cluster()->status();

@@ -74,14 +74,14 @@ ServiceTable::ServiceTable(const UiContext& context, QWidget* page)
     follow(m_inventory);
     makeView(
         "workloadTable", tr("Services"),
-        {{.id = u"name"_qs, .title = tr("Service"), .stretch = true},
-         {.id = u"namespace"_qs, .title = tr("Namespace"), .isOptional = true},
-         {.id = u"ready"_qs, .title = tr("Running"), .stretch = true},
-         {.id = u"image"_qs, .title = tr("Version"), .spare = 1, .isOptional = true},
-         {.id = u"kind"_qs, .title = tr("Kind"), .shownAtFirst = false},
-         {.id = u"restarts"_qs, .title = tr("Restarts"), .numeric = true, .shownAtFirst = false},
-         {.id = u"since"_qs, .title = tr("Latest start"), .shownAtFirst = false},
-         {.id = u"nodes"_qs, .title = tr("Nodes"), .shownAtFirst = false}});
+        {{.id = u"name"_s, .title = tr("Service"), .stretch = true},
+         {.id = u"namespace"_s, .title = tr("Namespace"), .isOptional = true},
+         {.id = u"ready"_s, .title = tr("Running"), .stretch = true},
+         {.id = u"image"_s, .title = tr("Version"), .spare = 1, .isOptional = true},
+         {.id = u"kind"_s, .title = tr("Kind"), .shownAtFirst = false},
+         {.id = u"restarts"_s, .title = tr("Restarts"), .numeric = true, .shownAtFirst = false},
+         {.id = u"since"_s, .title = tr("Latest start"), .shownAtFirst = false},
+         {.id = u"nodes"_s, .title = tr("Nodes"), .shownAtFirst = false}});
 }
 
 bool ServiceTable::offersTasks() const
@@ -115,8 +115,8 @@ void ServiceTable::showServices()
                          {each.since ? dateTimeText(*each.since) : QString()},
                          {each.nodes.join(u", ")}}});
     }
-    model().renameColumn(u"name"_qs, areWorkloads ? tr("Workload") : tr("Service"));
-    model().renameColumn(u"image"_qs, areWorkloads ? tr("Image") : tr("Version"));
+    model().renameColumn(u"name"_s, areWorkloads ? tr("Workload") : tr("Service"));
+    model().renameColumn(u"image"_s, areWorkloads ? tr("Image") : tr("Version"));
     view().setAccessibleName(areWorkloads ? tr("Workloads") : tr("Services"));
     setItems(std::move(rows), product::summaryOf(inventory, *cluster()->status()->snapshot));
 }
@@ -242,7 +242,7 @@ ItemDetails::Part ServiceTable::propertiesOf(const product::ServiceId& service)
             {each.key, value, isChanged(each) ? TextStyle::Strong : TextStyle::Body});
     }
     if (all.size() > kItemLinesMax) {
-        part.lines.push_back({u"…"_qs, tr("%1 more").arg(all.size() - kItemLinesMax)});
+        part.lines.push_back({u"…"_s, tr("%1 more").arg(all.size() - kItemLinesMax)});
     }
     return part;
 }

@@ -35,10 +35,13 @@ int certificateCallback(SSL* ssl, void* server)
     return static_cast<Server*>(server)->chooseCertificate(ssl);
 }
 
+/// Newer versions of cpp-httplib ask whether the task was taken; older ones want no answer.
+using Taken = decltype(std::declval<httplib::TaskQueue>().enqueue({}));
+
 /// One thread per connection, so a waiting handler (events, the "hang" fault) blocks no others.
 class ConnectionThreads final : public httplib::TaskQueue {
 public:
-    void enqueue(std::function<void()> task) override
+    Taken enqueue(std::function<void()> task) override
     {
         std::unique_lock lock(m_mutex);
         m_free.wait(lock, [this] { return m_running < kConnectionsMax; });
@@ -51,6 +54,7 @@ public:
             m_running -= 1;
             m_free.notify_all();
         }).detach();
+        return static_cast<Taken>(true);
     }
     void shutdown() override
     {

@@ -16,49 +16,46 @@ constexpr auto kDocumentStyle =
 QString markup(const Heading& heading)
 {
     switch (heading.level) {
-    case Heading::Level::Title: return u"<h1>%1</h1>\n"_qs.arg(escaped(heading.text));
-    case Heading::Level::Part: return u"<h2 class=\"part\">%1</h2>\n"_qs.arg(escaped(heading.text));
-    case Heading::Level::Item: return u"<h3>%1</h3>\n"_qs.arg(escaped(heading.text));
+    case Heading::Level::Title: return u"<h1>%1</h1>\n"_s.arg(escaped(heading.text));
+    case Heading::Level::Part: return u"<h2 class=\"part\">%1</h2>\n"_s.arg(escaped(heading.text));
+    case Heading::Level::Item: return u"<h3>%1</h3>\n"_s.arg(escaped(heading.text));
     case Heading::Level::Section: break;
     }
     return detail::heading(heading.text);
 }
 
-QString markup(const Paragraph& paragraph)
-{
-    return u"<p>%1</p>\n"_qs.arg(escaped(paragraph.text));
-}
+QString markup(const Paragraph& paragraph) { return u"<p>%1</p>\n"_s.arg(escaped(paragraph.text)); }
 
 QString markup(const Bullets& bullets)
 {
     QString items;
     for (const QString& item : bullets.items) {
-        items += u"<li>%1</li>\n"_qs.arg(escaped(item));
+        items += u"<li>%1</li>\n"_s.arg(escaped(item));
     }
-    return u"<ul>\n%1</ul>\n"_qs.arg(items);
+    return u"<ul>\n%1</ul>\n"_s.arg(items);
 }
 
 QString markup(const Facts& facts)
 {
-    QString out = facts.isSummary ? u"<dl class=\"summary\">\n"_qs : u"<dl>\n"_qs;
+    QString out = facts.isSummary ? u"<dl class=\"summary\">\n"_s : u"<dl>\n"_s;
     for (const Fact& fact : facts.items) {
-        out += fact.isCode && !fact.value.isEmpty() ? u"<dt>%1</dt><dd><pre>%2</pre></dd>\n"_qs.arg(
+        out += fact.isCode && !fact.value.isEmpty() ? u"<dt>%1</dt><dd><pre>%2</pre></dd>\n"_s.arg(
                    escaped(fact.name), escaped(fact.value))
                                                     : detail::fact(fact.name, fact.value);
     }
-    return out + u"</dl>\n"_qs;
+    return out + u"</dl>\n"_s;
 }
 
 QString markup(const Banner& banner)
 {
-    QString out = u"<div class=\"result %1\"><p><b>%2</b></p><p>%3</p>\n"_qs.arg(
+    QString out = u"<div class=\"result %1\"><p><b>%2</b></p><p>%3</p>\n"_s.arg(
         escaped(banner.style), escaped(banner.title), escaped(banner.text));
     for (const Fact& remark : banner.remarks) {
         if (!remark.value.isEmpty()) {
-            out += u"<p><b>%1:</b> %2</p>\n"_qs.arg(escaped(remark.name), escaped(remark.value));
+            out += u"<p><b>%1:</b> %2</p>\n"_s.arg(escaped(remark.name), escaped(remark.value));
         }
     }
-    return out + u"</div>\n"_qs;
+    return out + u"</div>\n"_s;
 }
 
 QString markup(const Table& table)
@@ -68,15 +65,15 @@ QString markup(const Table& table)
         QString line = detail::row(row.cells);
         rows += row.style.isEmpty()
                     ? line
-                    : line.insert(line.indexOf(u'>'), u" class=\"%1\""_qs.arg(escaped(row.style)));
+                    : line.insert(line.indexOf(u'>'), u" class=\"%1\""_s.arg(escaped(row.style)));
     }
-    return rows.isEmpty() ? markup(Paragraph{u"None."_qs}) : detail::table(table.heads, rows);
+    return rows.isEmpty() ? markup(Paragraph{u"None."_s}) : detail::table(table.heads, rows);
 }
 
 QString markup(const Figure& figure)
 {
     const auto number = [](double value) { return QString::number(value, 'f', 1); };
-    QString svg = u"<svg viewBox=\"0 0 %1 %2\" role=\"img\" aria-label=\"%3\">"_qs.arg(
+    QString svg = u"<svg viewBox=\"0 0 %1 %2\" role=\"img\" aria-label=\"%3\">"_s.arg(
         number(Figure::kWidth), number(figure.height), escaped(figure.caption));
     for (const auto& [points, pen] : figure.strokes) {
         QStringList path;
@@ -84,16 +81,16 @@ QString markup(const Figure& figure)
             path << number(point.x()) << number(point.y());
         }
         svg +=
-            u"<polyline points=\"%1\" fill=\"none\" stroke=\"#%2\" stroke-width=\"%3\"%4/>"_qs.arg(
+            u"<polyline points=\"%1\" fill=\"none\" stroke=\"#%2\" stroke-width=\"%3\"%4/>"_s.arg(
                 path.join(u' '), QString::number(pen.colour, 16).rightJustified(6, u'0'),
-                number(pen.width), pen.isDashed ? u" stroke-dasharray=\"5 4\""_qs : QString());
+                number(pen.width), pen.isDashed ? u" stroke-dasharray=\"5 4\""_s : QString());
     }
     for (const Figure::Label& label : figure.labels) {
-        svg += u"<text x=\"%1\" y=\"%2\" text-anchor=\"%3\">%4</text>"_qs.arg(
-            number(label.at.x()), number(label.at.y()), label.endsThere ? u"end"_qs : u"start"_qs,
+        svg += u"<text x=\"%1\" y=\"%2\" text-anchor=\"%3\">%4</text>"_s.arg(
+            number(label.at.x()), number(label.at.y()), label.endsThere ? u"end"_s : u"start"_s,
             escaped(label.text));
     }
-    return markup(Paragraph{figure.caption}) + svg + u"</svg>\n"_qs;
+    return markup(Paragraph{figure.caption}) + svg + u"</svg>\n"_s;
 }
 
 } // namespace
@@ -101,11 +98,11 @@ QString markup(const Figure& figure)
 QString toHtml(const Document& document)
 {
     QString out = released::pageHead(released::Layout::Second) + QLatin1String(kDocumentStyle)
-                  + u"<title>%1</title></head><body>\n"_qs.arg(escaped(document.title));
+                  + u"<title>%1</title></head><body>\n"_s.arg(escaped(document.title));
     for (const Block& block : document.blocks) {
         out += std::visit([](const auto& each) { return markup(each); }, block);
     }
-    return out + u"</body></html>\n"_qs;
+    return out + u"</body></html>\n"_s;
 }
 
 } // namespace quorate::report::doc

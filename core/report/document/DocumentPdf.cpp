@@ -79,7 +79,7 @@ public:
     void operator()(const Bullets& bullets)
     {
         for (const QString& item : bullets.items) {
-            draw({{rest(u"•"_qs, 0, kBodyFont), rest(item, kGap, kBodyFont)}});
+            draw({{rest(u"•"_s, 0, kBodyFont), rest(item, kGap, kBodyFont)}});
         }
     }
 
@@ -134,7 +134,7 @@ public:
     void operator()(const Table& table)
     {
         if (table.rows.empty()) {
-            (*this)(Paragraph{u"None."_qs});
+            (*this)(Paragraph{u"None."_s});
             return;
         }
         const std::vector<double> widths = widthsOf(table);
@@ -202,10 +202,10 @@ private:
     /// meaning.
     [[nodiscard]] Cell cell(QString text, double left, double right, PdfFont font) const
     {
-        const QString mark = font.isFixed ? u"↪ "_qs : QString();
+        const QString mark = font.isFixed ? u"↪ "_s : QString();
         const double room = right - left - m_pages.pdf().widthOf(mark, font);
         Cell out{left, font};
-        for (const QString& line : text.replace(u'\t', u"    "_qs).split(u'\n')) {
+        for (const QString& line : text.replace(u'\t', u"    "_s).split(u'\n')) {
             const QStringList parts =
                 m_pages.wrap(line, room, font, std::numeric_limits<qsizetype>::max());
             out.lines.append(parts.value(0));
@@ -276,7 +276,7 @@ private:
                 break;
             }
             lines.removeLast();
-            lines.last() = u"(continued on the next page)"_qs;
+            lines.last() = u"(continued on the next page)"_s;
         }
         for (const Band& band : bands) {
             rule();
@@ -288,7 +288,7 @@ private:
             if (const qsizetype shown = bands[at].cells.back().lines.size(); shown < lines.size()) {
                 if (!std::exchange(m_isContinued, true)) {
                     breakPage();
-                    m_pages.section(u"Summary, continued"_qs, 0);
+                    m_pages.section(u"Summary, continued"_s, 0);
                 }
                 lines.remove(0, shown - 1);
                 rule();
@@ -312,7 +312,7 @@ private:
 
 Result<QByteArray> toPdf(const Document& document)
 {
-    pdf::Pages pages(pdf::kA4, document.title, u"HTML version"_qs);
+    pdf::Pages pages(pdf::kA4, document.title, u"HTML version"_s);
     pages.pdf().useFallbackFont();
     Typesetter typesetter(pages);
     for (const Block& block : document.blocks) {

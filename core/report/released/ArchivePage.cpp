@@ -50,56 +50,53 @@ constexpr auto kResultBox =
 /// Stands for a sentence that report.json lacks. `escaped` never emits it.
 constexpr char16_t kAnySentence = u'\1';
 
-QString paragraph(const QString& text) { return u"<p>%1</p>\n"_qs.arg(escaped(text)); }
+QString paragraph(const QString& text) { return u"<p>%1</p>\n"_s.arg(escaped(text)); }
 
 QString remark(const QString& label, const QString& text)
 {
-    return text.isEmpty() ? text : u"<p><b>%1:</b> %2</p>\n"_qs.arg(label, escaped(text));
+    return text.isEmpty() ? text : u"<p><b>%1:</b> %2</p>\n"_s.arg(label, escaped(text));
 }
 
 QString tableOr(const QString& heads, const QString& rows)
 {
-    return rows.isEmpty() ? paragraph(u"None."_qs) : table(heads.split(u','), rows);
+    return rows.isEmpty() ? paragraph(u"None."_s) : table(heads.split(u','), rows);
 }
 
-QString orDash(const QString& text) { return text.isEmpty() ? u"\u2013"_qs : text; }
+QString orDash(const QString& text) { return text.isEmpty() ? u"\u2013"_s : text; }
 
 QString capitalized(const QString& code) { return code.left(1).toUpper() + code.mid(1); }
 
-QString sha256(const QByteArray& hash)
-{
-    return u"SHA-256 "_qs + QString::fromLatin1(hash.toHex());
-}
+QString sha256(const QByteArray& hash) { return u"SHA-256 "_s + QString::fromLatin1(hash.toHex()); }
 
 QString duration(Millis time)
 {
     const qint64 seconds = std::chrono::floor<Seconds>(std::max(time, Millis(0))).count();
     const qint64 minutes = seconds / 60;
     const qint64 hours = minutes / 60;
-    return minutes < 2  ? u"%1 s"_qs.arg(seconds)
-           : hours < 2  ? u"%1 min"_qs.arg(minutes)
-           : hours < 48 ? u"%1 h %2 min"_qs.arg(hours).arg(minutes % 60, 2, 10, QChar(u'0'))
-                        : u"%1 d"_qs.arg(hours / 24);
+    return minutes < 2  ? u"%1 s"_s.arg(seconds)
+           : hours < 2  ? u"%1 min"_s.arg(minutes)
+           : hours < 48 ? u"%1 h %2 min"_s.arg(hours).arg(minutes % 60, 2, 10, QChar(u'0'))
+                        : u"%1 d"_s.arg(hours / 24);
 }
 
 QString systemName(const SystemKind& system)
 {
-    return system == SystemKind::Mss       ? u"MSS appliance"_qs
-           : system == SystemKind::Cm      ? u"CipherTrust Manager"_qs
-           : system == SystemKind::Generic ? u"Cluster"_qs
+    return system == SystemKind::Mss       ? u"MSS appliance"_s
+           : system == SystemKind::Cm      ? u"CipherTrust Manager"_s
+           : system == SystemKind::Generic ? u"Cluster"_s
                                            : system.id;
 }
 
 QString decision(const QString& command)
 {
     static const std::map<QString, QString> sentences{
-        {u"resume"_qs, u"The operator asked the run to continue."_qs},
-        {u"pause"_qs, u"The operator asked the run to pause."_qs},
-        {u"cancel"_qs, u"The operator asked to end the run."_qs},
-        {u"retry-step"_qs, u"The operator asked to retry the step."_qs},
-        {u"skip-step"_qs, u"The operator skipped the step or overrode its check."_qs},
-        {u"confirm-done"_qs, u"The operator marked the step as done."_qs},
-        {u"confirm-not-done"_qs, u"The operator marked the step as not done."_qs}};
+        {u"resume"_s, u"The operator asked the run to continue."_s},
+        {u"pause"_s, u"The operator asked the run to pause."_s},
+        {u"cancel"_s, u"The operator asked to end the run."_s},
+        {u"retry-step"_s, u"The operator asked to retry the step."_s},
+        {u"skip-step"_s, u"The operator skipped the step or overrode its check."_s},
+        {u"confirm-done"_s, u"The operator marked the step as done."_s},
+        {u"confirm-not-done"_s, u"The operator marked the step as not done."_s}};
     return sentences.contains(command) ? sentences.at(command) : command;
 }
 
@@ -113,7 +110,7 @@ QString shortfall(std::span<const run::VotersPoint> points, int majority)
     }
     return total < Seconds(1)
                ? QString()
-               : u" In total, too few were ready for at least %1."_qs.arg(duration(total));
+               : u" In total, too few were ready for at least %1."_s.arg(duration(total));
 }
 
 /// The first loss of quorum before any planned outage, or else the first second without an answer.
@@ -128,11 +125,11 @@ QString quorumWarning(const run::RunView& view)
     QString gap;
     for (auto point = std::ranges::find_if(view.votersSeen.begin(), end, &run::VotersPoint::known);
          point != end; ++point) {
-        const QString when = u" during this run: at %1, "_qs.arg(timeText(point->at));
+        const QString when = u" during this run: at %1, "_s.arg(timeText(point->at));
         if (point->known && point->ready < view.majority) {
-            return (hasVoters ? u"Quorum was lost%1the number of ready voters fell to %2 of %3."_qs
+            return (hasVoters ? u"Quorum was lost%1the number of ready voters fell to %2 of %3."_s
                               : u"The availability rules were not met%1the number of ready nodes "
-                                "fell to %2 of %3."_qs)
+                                "fell to %2 of %3."_s)
                        .arg(when)
                        .arg(point->ready)
                        .arg(point->voters)
@@ -141,9 +138,9 @@ QString quorumWarning(const run::RunView& view)
         const auto next = std::next(point);
         if (!point->known && gap.isEmpty()
             && (next == end ? until : next->at) >= point->at + Seconds(1)) {
-            gap = (hasVoters ? u"Quorum may have been lost"_qs
-                             : u"The availability rules may not have been met"_qs)
-                  + when + u"too few nodes responded."_qs;
+            gap = (hasVoters ? u"Quorum may have been lost"_s
+                             : u"The availability rules may not have been met"_s)
+                  + when + u"too few nodes responded."_s;
         }
     }
     return gap;
@@ -164,16 +161,16 @@ public:
     [[nodiscard]] QString html() const
     {
         const QString top = pageHead(m_layout)
-                            + u"<title>%1</title></head><body>\n<h1>%1</h1>\n"_qs.arg(
+                            + u"<title>%1</title></head><body>\n<h1>%1</h1>\n"_s.arg(
                                 escaped(m_report[u"title"].toString()));
         const QString body =
-            isFirst() ? u"<p class=\"result\">%1: %2</p>\n"_qs.arg(
+            isFirst() ? u"<p class=\"result\">%1: %2</p>\n"_s.arg(
                             run::toString(m_view.phase), escaped(m_report[u"sentence"].toString()))
                             + facts() + attention() + versions() + chart() + steps() + cleanup()
                             + warnings() + people()
                       : result() + attention() + facts() + versions() + chart() + cleanup()
                             + warnings() + interventions() + steps() + actions();
-        return top + body + u"</body></html>\n"_qs;
+        return top + body + u"</body></html>\n"_s;
     }
 
 private:
@@ -200,10 +197,10 @@ private:
         std::ranges::reverse(causes);
         stops.removeDuplicates();
         const QString cause = causes.join(u". Before that: ");
-        QString out = remark(u"Cause"_qs, cause);
+        QString out = remark(u"Cause"_s, cause);
         for (const QString& stop : std::as_const(stops)) {
             if (!cause.isEmpty() && !cause.contains(stop)) {
-                out += remark(u"Another stop"_qs, stop);
+                out += remark(u"Another stop"_s, stop);
             }
         }
         return out;
@@ -216,18 +213,18 @@ private:
         const bool isSuccess = m_view.phase == run::RunPhase::Succeeded;
         const bool isUnverified = isSuccess && m_view.isUnverified;
         const bool isAbandoned = !m_view.rolledBackBy.isEmpty();
-        const QString name = m_view.isRolledBack ? u"Rolled back"_qs
-                             : isAbandoned       ? u"Rollback not finished"_qs
+        const QString name = m_view.isRolledBack ? u"Rolled back"_s
+                             : isAbandoned       ? u"Rollback not finished"_s
                              : isUnverified && m_report.contains(u"unverified")
-                                 ? u"Finished, not verified"_qs
-                             : m_view.phase == run::RunPhase::Ready ? u"Not started"_qs
+                                 ? u"Finished, not verified"_s
+                             : m_view.phase == run::RunPhase::Ready ? u"Not started"_s
                                                                     : capitalized(phase);
-        return u"<div class=\"result %1\"><p><b>%2</b></p>"_qs.arg(
-                   isAbandoned || isUnverified || (isSuccess && !warning.isEmpty()) ? u"doubtful"_qs
+        return u"<div class=\"result %1\"><p><b>%2</b></p>"_s.arg(
+                   isAbandoned || isUnverified || (isSuccess && !warning.isEmpty()) ? u"doubtful"_s
                                                                                     : phase,
                    name)
                + paragraph(m_report[u"sentence"].toString()) + causes()
-               + remark(u"Warning"_qs, warning) + u"</div>\n"_qs;
+               + remark(u"Warning"_s, warning) + u"</div>\n"_s;
     }
 
     [[nodiscard]] QString attention() const
@@ -251,41 +248,41 @@ private:
         const procedure::PlanPackage& package = *m_plan.package;
         const QString title = package.name + u' ' + package.version.toString();
         if (package.files.empty()) {
-            return fact(u"Package"_qs, u"%1, signed by %2, %3"_qs.arg(title, package.signedBy,
-                                                                      sha256(package.sha256)));
+            return fact(u"Package"_s, u"%1, signed by %2, %3"_s.arg(title, package.signedBy,
+                                                                    sha256(package.sha256)));
         }
-        QString out = fact(u"Package"_qs, title);
+        QString out = fact(u"Package"_s, title);
         for (const VendorFile& file : package.files) {
-            out += fact(u"File"_qs, u"%1, %2"_qs.arg(file.name, sha256(file.sha256)));
+            out += fact(u"File"_s, u"%1, %2"_s.arg(file.name, sha256(file.sha256)));
         }
-        return out + fact(u"Verified by"_qs, package.signedBy);
+        return out + fact(u"Verified by"_s, package.signedBy);
     }
 
     [[nodiscard]] QString facts() const
     {
         const ClusterIdentity& cluster = m_view.cluster;
         QString out =
-            u"<dl>\n"_qs
-            + fact(u"Cluster"_qs,
-                   u"%1 (%2, %3)"_qs.arg(cluster.name, systemName(cluster.system), cluster.address))
-            + fact(u"Procedure"_qs,
-                   u"%1 (%2)"_qs.arg(m_plan.procedureTitle.english(), m_plan.procedure.value));
+            u"<dl>\n"_s
+            + fact(u"Cluster"_s,
+                   u"%1 (%2, %3)"_s.arg(cluster.name, systemName(cluster.system), cluster.address))
+            + fact(u"Procedure"_s,
+                   u"%1 (%2)"_s.arg(m_plan.procedureTitle.english(), m_plan.procedure.value));
         if (!cluster.rules.empty()) {
-            out += fact(u"System definition"_qs, sha256(cluster.definitionSha256));
+            out += fact(u"System definition"_s, sha256(cluster.definitionSha256));
         }
         for (const AvailabilityRule& rule : cluster.rules) {
-            out += fact(u"Availability rule"_qs, rule.toString());
+            out += fact(u"Availability rule"_s, rule.toString());
         }
-        out += package() + fact(u"Started by"_qs, m_view.startedBy)
-               + fact(u"Started"_qs, timeText(m_view.startedAt))
+        out += package() + fact(u"Started by"_s, m_view.startedBy)
+               + fact(u"Started"_s, timeText(m_view.startedAt))
                + fact(word("Ended", "Finished"),
                       m_view.endedAt ? timeText(m_view.endedAt) : word("not yet", "Not yet"));
         if (m_view.startedAt && m_view.endedAt) {
             out += fact(word("Took", "Duration"), duration(*m_view.endedAt - *m_view.startedAt));
         }
-        return out + fact(u"Run"_qs, m_view.id.value)
-               + fact(u"Plan"_qs, u"SHA-256 "_qs + m_view.planHash)
-               + fact(word("This report", "Report created"), timeText(m_madeAt)) + u"</dl>\n"_qs;
+        return out + fact(u"Run"_s, m_view.id.value)
+               + fact(u"Plan"_s, u"SHA-256 "_s + m_view.planHash)
+               + fact(word("This report", "Report created"), timeText(m_madeAt)) + u"</dl>\n"_s;
     }
 
     [[nodiscard]] QString versions() const
@@ -298,7 +295,7 @@ private:
                          node.isUpgraded ? QString()
                                          : word("not part of this run", "Not part of this run")});
         }
-        return heading(u"Versions"_qs)
+        return heading(u"Versions"_s)
                + table(word("Node,Before,After,Last seen,", "Node,Before,After,Last observed,")
                            .split(u','),
                        rows);
@@ -307,15 +304,15 @@ private:
     [[nodiscard]] QString chart() const
     {
         const bool hasVoters = countsVoters(m_view.cluster.rules);
-        const QString title = heading(hasVoters ? u"Voters ready"_qs : u"Nodes ready"_qs);
+        const QString title = heading(hasVoters ? u"Voters ready"_s : u"Nodes ready"_s);
         if (m_view.votersSeen.empty()) {
             return title
-                   + u"<p>The %1 were not observed.</p>"_qs.arg(hasVoters ? u"voters"_qs
-                                                                          : u"nodes"_qs);
+                   + u"<p>The %1 were not observed.</p>"_s.arg(hasVoters ? u"voters"_s
+                                                                         : u"nodes"_s);
         }
         QString seen = word("not known", "unknown");
         if (const run::VotersPoint* lowest = detail::lowestKnown(m_view)) {
-            seen = u"at least %1 of %2"_qs.arg(lowest->ready).arg(lowest->voters);
+            seen = u"at least %1 of %2"_s.arg(lowest->ready).arg(lowest->voters);
             if (!std::ranges::all_of(m_view.votersSeen, &run::VotersPoint::known)) {
                 seen += word(" while it was known, for some time it was not",
                              " (excluding periods without data)");
@@ -325,17 +322,16 @@ private:
             hasVoters
                 ? word("Ready voters over the run: %1; %2 are a majority",
                        "Ready voters during the run: %1. Quorum needs %2")
-                : u"Ready nodes during the run: %1. The availability rules need at least %2"_qs;
+                : u"Ready nodes during the run: %1. The availability rules need at least %2"_s;
         return title
                + detail::votersFigure(m_view, m_madeAt, caption.arg(seen).arg(m_view.majority),
-                                      hasVoters ? word("majority", "quorum") : u"minimum"_qs);
+                                      hasVoters ? word("majority", "quorum") : u"minimum"_s);
     }
 
     [[nodiscard]] QString stepRow(const run::StepView& step, const QJsonValue& said) const
     {
         const QString state = run::toString(step.state);
-        const QString name =
-            step.state == run::StepState::Next ? u"Up next"_qs : capitalized(state);
+        const QString name = step.state == run::StepState::Next ? u"Up next"_s : capitalized(state);
         const QString result = said[u"result"].toString();
         const QString outcome = result.isEmpty() ? said[u"waitingFor"].toString() : result;
         QString line =
@@ -347,7 +343,7 @@ private:
         if (outcome.isEmpty() && !step.waitingFor.isEmpty()) {
             line.insert(line.lastIndexOf(u"</td>"), QChar(kAnySentence));
         }
-        return line.replace(u"<tr>"_qs, u"<tr class=\"%1\">"_qs.arg(state));
+        return line.replace(u"<tr>"_s, u"<tr class=\"%1\">"_s.arg(state));
     }
 
     [[nodiscard]] QString steps() const
@@ -364,10 +360,10 @@ private:
         }
         const QString heads = word("Step,What,Node,State,Since,Took,Result",
                                    "Step,Action,Node,State,Started,Duration,Result");
-        return heading(u"Steps"_qs) + table(heads.split(u','), rows)
+        return heading(u"Steps"_s) + table(heads.split(u','), rows)
                + (notRun == 0
                       ? QString()
-                      : paragraph(u"Planned steps that were not run: %1 of %2."_qs.arg(notRun).arg(
+                      : paragraph(u"Planned steps that were not run: %1 of %2."_s.arg(notRun).arg(
                           m_view.steps.size())));
     }
 
@@ -378,7 +374,7 @@ private:
             if (task.openedAt) {
                 const QString title = task.title.english();
                 const QString node = task.node.value_or(NodeId{}).value;
-                rows += row({title.contains(node) ? title : u"%1 (%2)"_qs.arg(title, node),
+                rows += row({title.contains(node) ? title : u"%1 (%2)"_s.arg(title, node),
                              timeText(task.openedAt),
                              task.closedAt ? timeText(task.closedAt)
                                            : word("still open", "Still pending")});
@@ -397,13 +393,13 @@ private:
             const auto check = std::ranges::find(m_plan.checks, id, &procedure::CheckSpec::id);
             const QString text = warning != m_plan.warnings.end() ? warning->text.english()
                                  : check != m_plan.checks.end() && !isFirst()
-                                     ? u"Not confirmed by Quorate: "_qs + check->title.english()
+                                     ? u"Not confirmed by Quorate: "_s + check->title.english()
                                      : QString();
             items +=
-                u"<li>%1</li>\n"_qs.arg(escaped(text.isEmpty() ? id : u"%1 (%2)"_qs.arg(text, id)));
+                u"<li>%1</li>\n"_s.arg(escaped(text.isEmpty() ? id : u"%1 (%2)"_s.arg(text, id)));
         }
         return heading(word("Warnings that were accepted", "Accepted warnings"))
-               + (items.isEmpty() ? paragraph(u"None."_qs) : u"<ul>\n%1</ul>\n"_qs.arg(items));
+               + (items.isEmpty() ? paragraph(u"None."_s) : u"<ul>\n%1</ul>\n"_s.arg(items));
     }
 
     [[nodiscard]] QString people() const
@@ -415,9 +411,9 @@ private:
                          said[u"kind"].toString(), said[u"text"].toString(),
                          orDash(said[u"by"].toString())});
         }
-        return heading(u"People"_qs)
-               + (rows.isEmpty() ? paragraph(u"Nobody was needed, and nobody interfered."_qs)
-                                 : table(u"When,Kind,What,By"_qs.split(u','), rows));
+        return heading(u"People"_s)
+               + (rows.isEmpty() ? paragraph(u"Nobody was needed, and nobody interfered."_s)
+                                 : table(u"When,Kind,What,By"_s.split(u','), rows));
     }
 
     [[nodiscard]] QString interventions() const
@@ -426,20 +422,19 @@ private:
         for (qsizetype at = 0; const Moment& moment : m_history.moments) {
             const QString event = moment.kind == u"command" ? decision(moment.text)
                                   : moment.kind == u"attention"
-                                      ? u"Stopped: "_qs + momentText(at)
-                                      : u"Resumed after an interruption"_qs;
+                                      ? u"Stopped: "_s + momentText(at)
+                                      : u"Resumed after an interruption"_s;
             rows += row({timeText(moment.at), event, orDash(moment.by)});
             ++at;
         }
-        return heading(u"Operator interventions"_qs) + tableOr(u"Time,Event,Operator"_qs, rows);
+        return heading(u"Operator interventions"_s) + tableOr(u"Time,Event,Operator"_s, rows);
     }
 
     [[nodiscard]] QString actions() const
     {
         const QString list = detail::actionsList(
-            m_view, m_plan,
-            {u"Node"_qs, u"Variables"_qs, u"Command"_qs, u"Check"_qs, u"Output"_qs});
-        return list.isEmpty() ? list : heading(u"Commands and their output"_qs) + list;
+            m_view, m_plan, {u"Node"_s, u"Variables"_s, u"Command"_s, u"Check"_s, u"Output"_s});
+        return list.isEmpty() ? list : heading(u"Commands and their output"_s) + list;
     }
 
     Layout m_layout;

@@ -19,7 +19,7 @@ constexpr double kNoticedMs = 100; ///< a person notices a longer delay
 /// In each update, one more worker is done and the next one begins.
 void measureUpdates(scenes::Stage& stage, const QString& figure)
 {
-    Series series(figure, u"ms"_qs);
+    Series series(figure, u"ms"_s);
     for (int update = 0; update < kUpdates; ++update) {
         run::RunView view = fixtures::runInBatches(kWorkers, kWorkers / 2 + update, kBatch);
         series.add(millisecondsOf([&] {
@@ -31,7 +31,7 @@ void measureUpdates(scenes::Stage& stage, const QString& figure)
     series.print();
     addRow({.figure = figure,
             .ours = series.medianText(),
-            .target = u"≤ %1 ms"_qs.arg(kNoticedMs),
+            .target = u"≤ %1 ms"_s.arg(kNoticedMs),
             .met = series.median() <= kNoticedMs});
 }
 
@@ -50,13 +50,13 @@ int main(int argc, char** argv)
     stage.runs.add(first);
     stage.window->resize(1366, 768);
     stage.window->show();
-    stage.window->showPane(u"upgradePane"_qs);
+    stage.window->showPane(u"upgradePane"_s);
     stage.window->upgradePane().showRun(first.id);
     QCoreApplication::processEvents();
-    bench::measureUpdates(stage, u"An update of the run's page, with 300 nodes"_qs);
-    for (const QString& name : {u"runStepsFold"_qs, u"runTimelineFold"_qs, u"runDetailsFold"_qs}) {
+    bench::measureUpdates(stage, u"An update of the run's page, with 300 nodes"_s);
+    for (const QString& name : {u"runStepsFold"_s, u"runTimelineFold"_s, u"runDetailsFold"_s}) {
         stage.window->findChild<QAbstractButton*>(name)->setChecked(true);
     }
-    bench::measureUpdates(stage, u"The same with every section open"_qs);
+    bench::measureUpdates(stage, u"The same with every section open"_s);
     return 0;
 }

@@ -30,13 +30,12 @@ protected:
     /// "~/" is the test's folder.
     QStringList wordsOf(const char* line)
     {
-        return QStringList{u"--home"_qs, hosts.path("home")}
-               + test::text(line).split(u' ').replaceInStrings(u"~/"_qs,
-                                                               hosts.path("local") + u'/');
+        return QStringList{u"--home"_s, hosts.path("home")}
+               + test::text(line).split(u' ').replaceInStrings(u"~/"_s, hosts.path("local") + u'/');
     }
     Said call(const char* line, int exitCode = 0)
     {
-        const QStringList words = wordsOf(line) << u"--json"_qs;
+        const QStringList words = wordsOf(line) << u"--json"_s;
         Said said = documented(saidOf(test::runProgram(Ctl::program(), words)), words);
         EXPECT_EQ(said.exitCode, exitCode) << line << '\n'
                                            << (said.errors + said.output).toStdString();
@@ -53,9 +52,8 @@ protected:
         for (const QJsonValue host : call(line).last().value(u"hosts").toArray()) {
             for (const QJsonValue setting : host[u"settings"].toArray()) {
                 if (setting[u"id"] == test::text(id)) {
-                    parts << u"%1=%2 %3"_qs.arg(host[u"id"].toString(),
-                                                setting[u"value"].toString(),
-                                                setting[u"source"].toString());
+                    parts << u"%1=%2 %3"_s.arg(host[u"id"].toString(), setting[u"value"].toString(),
+                                               setting[u"source"].toString());
                 }
             }
         }
@@ -266,7 +264,7 @@ TEST_F(CtlHosts, anEditReachesAnOpenWindowAndKeepsItsSecret)
         service::ConnectRequest request;
         request.file = cluster.clusterFile();
         request.known = id;
-        request.secrets[u"pin"_qs] = pin;
+        request.secrets[u"pin"_s] = pin;
         EXPECT_TRUE(test::waitFor(window->clusters().connectCluster(request)));
     };
     setPin(std::make_shared<const Secret>(QByteArray("abcd")));
@@ -293,7 +291,7 @@ TEST_F(CtlHosts, aLeaderHandsOverBeforeItsReboot)
     QObject::connect(&cluster, &service::ClusterService::actChanged,
                      [](const service::ActProgress& now) { EXPECT_TRUE(takesVoterAway(now.act)); });
     ASSERT_TRUE(test::waitFor(cluster.refresh()));
-    EXPECT_TRUE(test::waitFor(cluster.perform(NodeId{u"a"_qs}, act::Reboot{})));
+    EXPECT_TRUE(test::waitFor(cluster.perform(NodeId{u"a"_s}, act::Reboot{})));
     EXPECT_EQ(hosts.read("a/actions"), "hand-over\nreboot\n");
 }
 

@@ -239,13 +239,13 @@ TEST(CtlMember, TheSpareCanReplaceAMemberAfterAScheduledUpgrade)
     const QString package = cluster.package(test::text("14.2.0"));
     const QString plan = ctl.plan(package);
     ASSERT_EQ(
-        ctl.run({u"plan"_qs, u"--procedure"_qs, u"mss-appliance"_qs, u"--package"_qs, package,
-                 u"--earliest-start"_qs, toIso(SystemClock().now() + Seconds(20)), u"-o"_qs, plan})
+        ctl.run({u"plan"_s, u"--procedure"_s, u"mss-appliance"_s, u"--package"_s, package,
+                 u"--earliest-start"_s, toIso(SystemClock().now() + Seconds(20)), u"-o"_s, plan})
             .exitCode,
         0);
     const Said done = ctl.upgrade(plan);
     ASSERT_EQ(done.exitCode, 0) << done.output.toStdString();
-    EXPECT_EQ(done.lines.front().value(u"phase").toString(), u"scheduled"_qs);
+    EXPECT_EQ(done.lines.front().value(u"phase").toString(), u"scheduled"_s);
     const Said replaced = ctl.run(test::text("member replace node-3 node-4 --yes").split(u' '));
     EXPECT_EQ(replaced.exitCode, 0) << replaced.output.toStdString();
 }

@@ -49,9 +49,9 @@ protected:
     std::string call(const QByteArray& line, int exitCode)
     {
         test::ChildProcess process;
-        process.start(Ctl::program(), QStringList{u"--home"_qs, hosts.path("home")}
+        process.start(Ctl::program(), QStringList{u"--home"_s, hosts.path("home")}
                                           + QString::fromUtf8(line).split(u' ').replaceInStrings(
-                                              u"~"_qs, hosts.path("local")));
+                                              u"~"_s, hosts.path("local")));
         const auto ended = process.waitForEnd(Seconds(120)); // a failing step is tried three times
         std::string said = process.output().toStdString() + process.errors().toStdString();
         EXPECT_EQ(ended, exitCode) << line.toStdString() << '\n' << said;

@@ -72,7 +72,7 @@ protected:
         hosts.write("home/systems/shop/shop-install.yaml", kShopInstall);
         const auto services =
             service::Services::open({.home = hosts.path("home"), .useKeychain = false}).value();
-        const auto found = services->systems().find(u"shop"_qs);
+        const auto found = services->systems().find(u"shop"_s);
         ASSERT_TRUE(found) << found.error().message.english().toStdString();
         ASSERT_TRUE(services->systems().accept(**found));
         said("connect --system shop --ssh-config ~/config a b c", 0);
@@ -80,9 +80,9 @@ protected:
     /// Both channels. "~/" is the test's folder.
     std::string said(const QByteArray& line, int exitCode)
     {
-        const QStringList words = QStringList{u"--home"_qs, hosts.path("home")}
+        const QStringList words = QStringList{u"--home"_s, hosts.path("home")}
                                   + QString::fromUtf8(line).split(u' ').replaceInStrings(
-                                      u"~/"_qs, hosts.path("local") + u'/');
+                                      u"~/"_s, hosts.path("local") + u'/');
         const auto outcome = test::runProgram(Ctl::program(), words);
         if (line.endsWith("--json")) {
             EXPECT_EQ(documented(saidOf(outcome), words).lines.size(), 1U);

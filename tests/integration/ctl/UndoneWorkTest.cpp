@@ -22,11 +22,11 @@ protected:
     {
         hosts.write("alerts", "");
         test::ChildProcess process;
-        process.setEnvironment(u"QUORATE_ALERT_COMMAND"_qs,
-                               u"tee -a \"%1\""_qs.arg(hosts.path("alerts")));
-        process.start(Ctl::program(), QStringList{u"--home"_qs, hosts.path(home)}
+        process.setEnvironment(u"QUORATE_ALERT_COMMAND"_s,
+                               u"tee -a \"%1\""_s.arg(hosts.path("alerts")));
+        process.start(Ctl::program(), QStringList{u"--home"_s, hosts.path(home)}
                                           + QString::fromUtf8(line).split(u' ').replaceInStrings(
-                                              u"~"_qs, hosts.path("local")));
+                                              u"~"_s, hosts.path("local")));
         EXPECT_EQ(process.waitForEnd(), exitCode)
             << line.toStdString() << process.errors().toStdString();
         QList<QJsonObject> alerts;
@@ -46,8 +46,8 @@ TEST_F(CtlUndoneWork, ARefusalIsAnAlertThatTheNextGoodRunOfThatCommandResolves)
     hosts.write("b/facts", "stale=The repository changed its label");
     const QList<QJsonObject> refused = call("patch --yes", 1);
     ASSERT_EQ(refused.size(), 1);
-    EXPECT_EQ(refused[0][u"kind"], u"refused"_qs);
-    EXPECT_EQ(refused[0][u"cluster"], u"shop"_qs);
+    EXPECT_EQ(refused[0][u"kind"], u"refused"_s);
+    EXPECT_EQ(refused[0][u"cluster"], u"shop"_s);
     EXPECT_THAT(refused[0][u"text"].toString().toStdString(),
                 testing::HasSubstr("changed its label"));
     EXPECT_EQ(call("cert renew --yes", 1).size(), 1);
@@ -56,7 +56,7 @@ TEST_F(CtlUndoneWork, ARefusalIsAnAlertThatTheNextGoodRunOfThatCommandResolves)
     hosts.write("b/facts", "installed=tool 2");
     const QList<QJsonObject> resolved = call("patch --cluster shop --yes", 0);
     ASSERT_EQ(resolved.size(), 1);
-    EXPECT_EQ(resolved[0][u"resolves"], u"refused"_qs);
+    EXPECT_EQ(resolved[0][u"resolves"], u"refused"_s);
     EXPECT_EQ(resolved[0][u"key"], refused[0][u"key"]);
     EXPECT_EQ(call("patch --yes", 0).size(), 0);
 }
@@ -75,7 +75,7 @@ TEST_F(CtlUndoneWork, ABlockedSecurityFixIsReportedByTheCommandThatFinishesItsPa
 {
     hosts.write("b/facts", "installed=tool 1\nready=tool 1 2\nblocked=ssl 1 2 security\n");
     const auto isRefusal = [](const QJsonObject& alert) {
-        return alert[u"kind"] == u"refused"_qs && alert[u"text"].toString().contains(u"ssl");
+        return alert[u"kind"] == u"refused"_s && alert[u"text"].toString().contains(u"ssl");
     };
     hosts.write("b/fails", "yes");
     EXPECT_EQ(std::ranges::count_if(call("patch --yes --procedure demo-live", 1), isRefusal), 0);

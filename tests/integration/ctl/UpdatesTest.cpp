@@ -22,10 +22,10 @@ protected:
     }
     Said call(const QByteArray& line, int exitCode = 0)
     {
-        const QStringList words = QStringList{u"--home"_qs, hosts.path("home")}
+        const QStringList words = QStringList{u"--home"_s, hosts.path("home")}
                                   + QString::fromUtf8(line + " --json")
                                         .split(u' ')
-                                        .replaceInStrings(u"~"_qs, hosts.path("local"));
+                                        .replaceInStrings(u"~"_s, hosts.path("local"));
         Said said = documented(saidOf(test::runProgram(Ctl::program(), words)), words);
         EXPECT_EQ(said.exitCode, exitCode) << (said.errors + said.output).toStdString();
         return said;
@@ -45,11 +45,11 @@ TEST_F(CtlUpdates, ListsUpdatesRebootsAndDifferences)
 {
     const QJsonObject all = call("updates").last();
     EXPECT_EQ(all[u"sentence"],
-              u"1 host has pending updates, including security updates. 1 host needs a reboot."_qs);
+              u"1 host has pending updates, including security updates. 1 host needs a reboot."_s);
     EXPECT_EQ(all[u"hosts"][0][u"pending"], 3);
     EXPECT_EQ(all[u"hosts"][0][u"security"], 1);
     EXPECT_EQ(all[u"differences"].toArray().size(), 1);
-    EXPECT_EQ(all[u"differences"][0][u"versions"][u"2"].toArray(), (QJsonArray{u"b"_qs, u"c"_qs}));
+    EXPECT_EQ(all[u"differences"][0][u"versions"][u"2"].toArray(), (QJsonArray{u"b"_s, u"c"_s}));
     call("cluster read-only on");
     EXPECT_EQ(call("updates --refresh", 1).error(), u"read-only");
 }
@@ -64,7 +64,7 @@ TEST_F(CtlUpdates, AHostThatWasNotCheckedIsNotUpToDate)
     }
     EXPECT_EQ(call("plan --procedure demo-patch-os", 1).error(), u"updates-unknown");
     const procedure::Plan others = planned(" --nodes a,b");
-    EXPECT_EQ(std::ranges::count(others.steps, NodeId{u"c"_qs}, &procedure::PlanStep::node), 0);
+    EXPECT_EQ(std::ranges::count(others.steps, NodeId{u"c"_s}, &procedure::PlanStep::node), 0);
     hosts.write("c/refusal", "Connection refused");
     EXPECT_TRUE(call("updates", 3).last().value(u"hosts")[2][u"rebootNeeded"].isNull());
 }
@@ -73,8 +73,8 @@ TEST_F(CtlUpdates, APlanPinsTheVersionsAndSparesHostsOnlyOnRequest)
 {
     EXPECT_EQ(planned(" --nodes c").order.size(), 1U);
     const procedure::Plan plan = planned(" --param reboot-if-needed=true");
-    EXPECT_EQ(plan.order, (std::vector{NodeId{u"a"_qs}, NodeId{u"b"_qs}}));
-    EXPECT_EQ(updateLines(procedure::plannedUpdates(plan).at(NodeId{u"a"_qs})),
+    EXPECT_EQ(plan.order, (std::vector{NodeId{u"a"_s}, NodeId{u"b"_s}}));
+    EXPECT_EQ(updateLines(procedure::plannedUpdates(plan).at(NodeId{u"a"_s})),
               u"extra - 1:1\ntool 1 2 security");
     EXPECT_EQ(
         std::ranges::count(plan.warnings, Severity::Warning, &procedure::PlanWarning::severity), 0);
@@ -111,9 +111,9 @@ TEST_F(CtlUpdates, APatchInstallsWhatItCanBeforeItFailsForABlockedSecurityFix)
     EXPECT_EQ(call("patch --yes --procedure demo-live", 1).error(), u"security-fix-blocked");
     EXPECT_TRUE(hosts.read("a/got").contains("tool 1 2 security"));
     const QJsonValue run = call("run show").last().value(u"run");
-    EXPECT_EQ(run[u"phase"], u"succeeded"_qs);
+    EXPECT_EQ(run[u"phase"], u"succeeded"_s);
     EXPECT_EQ(run[u"securityFixBlocked"], QJsonValue(true));
-    EXPECT_EQ(run[u"sentence"], u"Finished, but not every security fix is installed"_qs);
+    EXPECT_EQ(run[u"sentence"], u"Finished, but not every security fix is installed"_s);
 }
 
 TEST_F(CtlUpdates, AMonitorFollowsAnAcceptanceAndARefreshByAnotherProcess)
@@ -121,7 +121,7 @@ TEST_F(CtlUpdates, AMonitorFollowsAnAcceptanceAndARefreshByAnotherProcess)
     const QByteArray definition = "home/systems/demo/system.yaml";
     hosts.write(definition, hosts.read(definition).replace("'true'", "'echo changed'"));
     test::ChildProcess monitor;
-    monitor.start(Ctl::program(), {u"--home"_qs, hosts.path("home"), u"monitor"_qs, u"--metrics"_qs,
+    monitor.start(Ctl::program(), {u"--home"_s, hosts.path("home"), u"monitor"_s, u"--metrics"_s,
                                    hosts.path("metrics")});
     const auto reports = [this](const QString& line) {
         return test::waitUntil(
@@ -133,10 +133,10 @@ TEST_F(CtlUpdates, AMonitorFollowsAnAcceptanceAndARefreshByAnotherProcess)
     ASSERT_TRUE(test::waitUntil(
         [this] { return hosts.read("home/logs/quoratectl.log").contains("system-not-accepted"); }));
     call("connect --system demo --accept-system --ssh-config ~/config a b c");
-    ASSERT_TRUE(reports(uR"(quorate_pending_updates.*"c"\} 0)"_qs));
+    ASSERT_TRUE(reports(uR"(quorate_pending_updates.*"c"\} 0)"_s));
     hosts.write("c/facts", "installed=tool 2\nready=tool 2 3\n");
     call("updates --refresh");
-    EXPECT_TRUE(reports(uR"(quorate_pending_updates.*"c"\} 1)"_qs));
+    EXPECT_TRUE(reports(uR"(quorate_pending_updates.*"c"\} 1)"_s));
 }
 
 TEST_F(CtlUpdates, APlanNamesWhatItPassesOverAndWhatItLifts)
@@ -193,19 +193,19 @@ printf '%s\n' demo: '  Candidate: 1.0.2' '     1.0.3 100' '        100 backports
         for (const procedure::PlanWarning& warning : plan.warnings) {
             notes.append(warning.id + u'=' + toString(warning.severity));
         }
-        notes.removeOne(u"path-unchecked=info"_qs);
+        notes.removeOne(u"path-unchecked=info"_s);
         return notes.join(u' ');
     };
     EXPECT_EQ(notesFor("latest"),
-              u"1.0.2 version-passed-over=info held-packages=info packages-behind=info"_qs);
+              u"1.0.2 version-passed-over=info held-packages=info packages-behind=info"_s);
     EXPECT_EQ(notesFor("1.0.3"),
-              u"1.0.3 version-by-number=info held-packages=info packages-behind=info"_qs);
+              u"1.0.3 version-by-number=info held-packages=info packages-behind=info"_s);
     hosts.write("a/facts", "installed=demo 1.0.1\nheld=demo 1.0.1 1.0.3\nheld=tool 1 1.0.3\n");
     const QJsonObject all = call("updates").last();
-    EXPECT_EQ(all[u"updates"][0][u"package"], u"tool"_qs) << "what is passed over is not pending";
+    EXPECT_EQ(all[u"updates"][0][u"package"], u"tool"_s) << "what is passed over is not pending";
     const QJsonValue component = all[u"components"][0];
-    EXPECT_EQ(component[u"available"].toArray(), QJsonArray{u"1.0.2"_qs});
-    EXPECT_EQ(component[u"passedOver"][0][u"reason"], u"priority"_qs);
+    EXPECT_EQ(component[u"available"].toArray(), QJsonArray{u"1.0.2"_s});
+    EXPECT_EQ(component[u"passedOver"][0][u"reason"], u"priority"_s);
 }
 
 } // namespace

@@ -25,19 +25,19 @@ class Logind final : public QDBusVirtualObject {
 public:
     Logind()
     {
-        m_bus.start(u"dbus-daemon"_qs, {u"--nofork"_qs, u"--print-address"_qs, u"--config-file"_qs,
-                                        test::sourcePath(u"tests/support/session-bus.conf"_qs)});
-        m_bus.waitForOutput(QRegularExpression(u"\n"_qs));
+        m_bus.start(u"dbus-daemon"_s, {u"--nofork"_s, u"--print-address"_s, u"--config-file"_s,
+                                       test::sourcePath(u"tests/support/session-bus.conf"_s)});
+        m_bus.waitForOutput(QRegularExpression(u"\n"_s));
         const QByteArray address = m_bus.output().trimmed();
-        auto bus = QDBusConnection::connectToBus(QString::fromUtf8(address), u"logind"_qs);
-        EXPECT_TRUE(bus.registerVirtualObject(u"/org/freedesktop/login1"_qs, this)
-                    && bus.registerService(u"org.freedesktop.login1"_qs));
+        auto bus = QDBusConnection::connectToBus(QString::fromUtf8(address), u"logind"_s);
+        EXPECT_TRUE(bus.registerVirtualObject(u"/org/freedesktop/login1"_s, this)
+                    && bus.registerService(u"org.freedesktop.login1"_s));
         qputenv("DBUS_SYSTEM_BUS_ADDRESS", address);
     }
     ~Logind() override
     {
         qputenv("DBUS_SYSTEM_BUS_ADDRESS", "disabled:");
-        QDBusConnection::disconnectFromBus(u"logind"_qs);
+        QDBusConnection::disconnectFromBus(u"logind"_s);
         std::ranges::for_each(m_locks, ::close);
     }
 
@@ -70,7 +70,7 @@ private:
         std::array<int, 2> ends{};
         if ((isRemoteSession && words.value(0) != u"idle")
             || ::pipe2(ends.data(), O_CLOEXEC | O_NONBLOCK) != 0) {
-            return call.createErrorReply(QDBusError::AccessDenied, u"Access denied"_qs);
+            return call.createErrorReply(QDBusError::AccessDenied, u"Access denied"_s);
         }
         granted.append(words.join(u'|'));
         m_locks.push_back(ends[0]);
@@ -88,14 +88,14 @@ TEST(KeepAwake, LastsExactlyAsLongAsTheWork)
     Logind logind;
     auto first = std::make_unique<QObject>();
     auto second = std::make_unique<QObject>();
-    os::keepAwake(u"over at once"_qs, std::make_unique<QObject>().get());
-    os::keepAwake(u"first"_qs, first.get());
+    os::keepAwake(u"over at once"_s, std::make_unique<QObject>().get());
+    os::keepAwake(u"first"_s, first.get());
     test::waitUntil([&] { return logind.granted.size() == 2; });
     logind.isRemoteSession = true;
-    os::keepAwake(u"second"_qs, second.get());
+    os::keepAwake(u"second"_s, second.get());
     test::waitUntil([&] { return logind.granted.size() == 3; });
-    EXPECT_EQ(logind.granted.mid(1), QStringList({u"sleep:shutdown|Quorate|first|block"_qs,
-                                                  u"idle|Quorate|second|block"_qs}));
+    EXPECT_EQ(logind.granted.mid(1), QStringList({u"sleep:shutdown|Quorate|first|block"_s,
+                                                  u"idle|Quorate|second|block"_s}));
     test::waitUntil([&] { return logind.held() == 2; });
     first.reset();
     test::waitUntil([&] { return logind.held() == 1; });
@@ -108,19 +108,19 @@ protected:
     void SetUp() override { ASSERT_TRUE(cluster.isUp()); }
 
     Logind logind;
-    PracticeCluster cluster{u"mss"_qs, 3, kSpeed};
+    PracticeCluster cluster{u"mss"_s, 3, kSpeed};
     Ctl ctl{cluster};
 };
 
 TEST_F(CtlWorkstation, staysAwakeForStagingActionsAndAScheduledRun)
 {
-    const QString package = cluster.package(u"14.2.0"_qs);
+    const QString package = cluster.package(u"14.2.0"_s);
     const QString plan = ctl.plan(package);
-    EXPECT_EQ(ctl.run({u"backup"_qs, u"create"_qs, u"--yes"_qs}).exitCode, 0)
+    EXPECT_EQ(ctl.run({u"backup"_s, u"create"_s, u"--yes"_s}).exitCode, 0)
         << ctl.heard().right(600).toStdString();
     const QString tonight = QDateTime::currentDateTimeUtc().addSecs(36'000).toString(Qt::ISODate);
-    Followed upgrade(ctl, Ctl::upgradeArguments(plan) << u"--earliest-start"_qs << tonight);
-    upgrade.process().waitForOutput(QRegularExpression(uR"("scheduled")"_qs), Seconds(60));
+    Followed upgrade(ctl, Ctl::upgradeArguments(plan) << u"--earliest-start"_s << tonight);
+    upgrade.process().waitForOutput(QRegularExpression(uR"("scheduled")"_s), Seconds(60));
     test::waitUntil([this] { return logind.granted.size() >= 3; });
     EXPECT_THAT(logind.granted.join(u' ').toStdString(),
                 testing::ContainsRegex("being staged.*An action.*scheduled"));
@@ -132,23 +132,23 @@ TEST_F(CtlWorkstation, staysAwakeForStagingActionsAndAScheduledRun)
 
 TEST_F(CtlWorkstation, aRunGoesOnWhileNobodyReadsItsOutput)
 {
-    const QString plan = ctl.plan(cluster.package(u"14.2.0"_qs));
-    const QString path = cluster.temporary().path(u"pipe"_qs);
+    const QString plan = ctl.plan(cluster.package(u"14.2.0"_s));
+    const QString path = cluster.temporary().path(u"pipe"_s);
     ASSERT_EQ(::mkfifo(qPrintable(path), 0600), 0);
     const int fifo = ::open(qPrintable(path), O_RDWR | O_NONBLOCK | O_CLOEXEC);
     ASSERT_GT(::fcntl(fifo, F_SETPIPE_SZ, 4096), 0); // full after the first steps
     test::ChildProcess upgrade;
-    upgrade.start(u"sh"_qs, QStringList{u"-c"_qs, uR"(exec "$@" --verbose >"$0" 2>&1)"_qs, path,
-                                        Ctl::program()}
-                                + ctl.options() + Ctl::upgradeArguments(plan));
+    upgrade.start(u"sh"_s,
+                  QStringList{u"-c"_s, uR"(exec "$@" --verbose >"$0" 2>&1)"_s, path, Ctl::program()}
+                      + ctl.options() + Ctl::upgradeArguments(plan));
     ASSERT_TRUE(test::waitUntil([this] { return logind.granted.size() == 2 && logind.held() == 0; },
                                 Seconds(90)));
     for (const int node : {1, 2, 3}) {
-        EXPECT_EQ(versionOf(cluster, node), u"14.2.0"_qs);
+        EXPECT_EQ(versionOf(cluster, node), u"14.2.0"_s);
     }
     EXPECT_TRUE(upgrade.isRunning()) << "it waits for the reader";
     test::ChildProcess reader;
-    reader.start(u"cat"_qs, {path});
+    reader.start(u"cat"_s, {path});
     EXPECT_EQ(upgrade.waitForEnd(), 0);
     ::close(fifo);
     reader.waitForEnd();
@@ -158,13 +158,13 @@ TEST_F(CtlWorkstation, aRunGoesOnWhileNobodyReadsItsOutput)
 TEST(CtlPassword, mayComeFromWindowsPowerShell)
 {
     const test::TempDir folder;
-    const auto outcome = test::runProgram(u"sh"_qs, {u"-ec"_qs, uR"(cd "$1"; umask 077
+    const auto outcome = test::runProgram(u"sh"_s, {u"-ec"_s, uR"(cd "$1"; umask 077
 printf '\377\376p\0\344\0\r\0\n\0' >password
 "$0" --home h cert request a.example --key-file key --key-password password
 openssl req -x509 -key key -passin pass:pä -subj /CN=a.example -out cert
 openssl pkcs12 -export -in cert -inkey key -passin pass:pä -passout pass:pä -out all.p12
-printf '\357\273\277pä\r\n' | "$0" --home h cert show all.p12 --password-stdin --json)"_qs,
-                                                     Ctl::program(), folder.path()});
+printf '\357\273\277pä\r\n' | "$0" --home h cert show all.p12 --password-stdin --json)"_s,
+                                                    Ctl::program(), folder.path()});
     EXPECT_EQ(outcome.exitCode, 0) << outcome.errors.toStdString();
     EXPECT_TRUE(outcome.output.contains(R"("keys":[{)")) << outcome.output.toStdString();
 }

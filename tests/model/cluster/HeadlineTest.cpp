@@ -18,7 +18,7 @@ ClusterStatus statusWith(const ClusterIdentity& cluster, const std::vector<int>&
     std::vector<fixtures::NodeFixture> nodes;
     nodes.reserve(states.size());
     for (const int state : states) {
-        nodes.push_back({.name = u"db-%1"_qs.arg(nodes.size() + 1),
+        nodes.push_back({.name = u"db-%1"_s.arg(nodes.size() + 1),
                          .state = state == Stopped ? NodeState::NotReady : NodeState::Ready,
                          .leader = nodes.empty() && state != Stopped,
                          .reachable = state != Silent});
@@ -29,7 +29,7 @@ ClusterStatus statusWith(const ClusterIdentity& cluster, const std::vector<int>&
         if (auto& seen = snapshot->nodes[at].last) {
             seen->self.service.serving = states[at] == Up;
             if (at == 0) {
-                seen->self.facts[kServingWords] = u"Accepting writes on {nodes}"_qs;
+                seen->self.facts[kServingWords] = u"Accepting writes on {nodes}"_s;
             }
         }
     }
@@ -79,7 +79,7 @@ TEST(Headline, DoesNotCountOnTheRoleOfANodeThatARunHasTaken)
     EXPECT_TRUE(headlineOf(status, view).rest.english().contains(u"Survives"));
     auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
     if (auto& seen = snapshot->nodes.back().last) {
-        seen->self.roles.append(u"etcd member"_qs);
+        seen->self.roles.append(u"etcd member"_s);
     }
     status.snapshot = snapshot;
     EXPECT_FALSE(headlineOf(status, view).rest.english().contains(u"Survives"));
@@ -91,8 +91,8 @@ TEST(Headline, DoesNotContradictTheProbeOfAStoppedRun)
     auto view = std::make_shared<run::RunView>();
     view->phase = run::RunPhase::Paused;
     view->attention.emplace();
-    view->probe = {u"Reads"_qs, {{status.assessedAt - Seconds(5), status.assessedAt, false}}};
-    EXPECT_EQ(headlineOf(status, view).head.english(), u"Users are not served"_qs);
+    view->probe = {u"Reads"_s, {{status.assessedAt - Seconds(5), status.assessedAt, false}}};
+    EXPECT_EQ(headlineOf(status, view).head.english(), u"Users are not served"_s);
     status.assessedAt += Seconds(60);
     EXPECT_EQ(headlineOf(status, view).state, quorum::ClusterState::Quorate);
 }

@@ -31,8 +31,7 @@ TEST(NodeReason, TellsStoppedFromRunningAndUnreachable)
               "Service stopped|Service stopped|Unreachable");
     ClusterSnapshot snapshot = *fixtures::etcdWithoutQuorum().snapshot;
     EXPECT_EQ(reasonsIn(snapshot), "Service stopped|Service stopped|Running without quorum");
-    changeNode(snapshot, 0,
-               [](NodeSelf& self) { self.facts[u"symptom:starting"_qs] = u"true"_qs; });
+    changeNode(snapshot, 0, [](NodeSelf& self) { self.facts[u"symptom:starting"_s] = u"true"_s; });
     changeNode(snapshot, 2, [](NodeSelf& self) { self.state = NodeState::Ready; });
     EXPECT_EQ(reasonsIn(snapshot), "Starting|Service stopped|Running without quorum");
 }
@@ -49,7 +48,7 @@ TEST(NodeReason, AnApplianceMayHaveServicesThatAreMeantToBeOff)
     ClusterSnapshot snapshot = *fixtures::gatewayProd().snapshot;
     changeNode(snapshot, 2, [](NodeSelf& self) {
         self.state = NodeState::NotReady;
-        self.services = {{.id = u"ssh"_qs}};
+        self.services = {{.id = u"ssh"_s}};
     });
     EXPECT_EQ(reasonsIn(snapshot), "Ready|Ready|Not ready");
 }

@@ -23,7 +23,7 @@ TEST(Pulse, KeepsTheVerdictOnlyWhileItIsFreshAndShowsTheAgeOfThePoll)
         node.unchangedAt = now;
     }
     status.snapshot = std::make_shared<const ClusterSnapshot>(snapshot);
-    EXPECT_EQ(bannerOf(status, now).age, u"watching · last poll 40 s ago"_qs);
+    EXPECT_EQ(bannerOf(status, now).age, u"watching · last poll 40 s ago"_s);
     EXPECT_EQ(quorum::assess(snapshot, now, {}).state, status.assessment.state);
     EXPECT_TRUE(bannerOf(status, now + Seconds(11)).stale);
     EXPECT_EQ(quorum::assess(snapshot, now + Seconds(16), {}).state, quorum::ClusterState::Unknown);

@@ -48,17 +48,17 @@ TEST(DoneWork, AGoodRunEndsOnlyTheRefusalsThatItCovers)
     run::RunView view = fixtures::cancelledRestart();
     UpdateSurvey updates;
     const auto work = [&] {
-        return workDoneBy(view, status, nullptr, updates).section(u"/undone/"_qs, 1).toStdString();
+        return workDoneBy(view, status, nullptr, updates).section(u"/undone/"_s, 1).toStdString();
     };
     view.phase = run::RunPhase::Succeeded;
     EXPECT_EQ(work(), "") << "a restart";
     view.isUpgrade = true;
     EXPECT_EQ(work(), "upgrade");
-    view.method = ProcedureId{u"etcd-patch-os"_qs};
+    view.method = ProcedureId{u"etcd-patch-os"_s};
     EXPECT_EQ(work(), "patch");
-    view.order = {NodeId{u"kv-2"_qs}, NodeId{u"kv-1"_qs}};
+    view.order = {NodeId{u"kv-2"_s}, NodeId{u"kv-1"_s}};
     EXPECT_EQ(work(), "patch/kv-1,kv-2");
-    updates = {{.node = NodeId{u"kv-3"_qs}, .indexedAt = fixtures::sceneTime()}};
+    updates = {{.node = NodeId{u"kv-3"_s}, .indexedAt = fixtures::sceneTime()}};
     EXPECT_EQ(work(), "patch") << "kv-3 needed nothing";
     view.hasBlockedFix = true;
     EXPECT_EQ(work(), "");

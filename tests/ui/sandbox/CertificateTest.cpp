@@ -14,30 +14,30 @@ protected:
         return test::waitUntil([&] { return verdict()->content().title == QLatin1String(title); },
                                kStepLimit);
     }
-    ProblemCard* verdict() { return window().findChild<ProblemCard*>(u"importVerdict"_qs); }
+    ProblemCard* verdict() { return window().findChild<ProblemCard*>(u"importVerdict"_s); }
 };
 
 TEST_F(LiveCertificates, ThePracticeCertificateIsInstalledAndRolledBack)
 {
     openProgram();
     connectCluster();
-    window().showPane(u"certificatesPane"_qs);
-    ASSERT_TRUE(press(u"lookButton"_qs));
-    ASSERT_TRUE(press(u"exchangeButton"_qs));
-    ASSERT_TRUE(press(u"practiceCertificateButton"_qs));
+    window().showPane(u"certificatesPane"_s);
+    ASSERT_TRUE(press(u"lookButton"_s));
+    ASSERT_TRUE(press(u"exchangeButton"_s));
+    ASSERT_TRUE(press(u"practiceCertificateButton"_s));
     ASSERT_TRUE(waitForVerdict("Ready to install")) << verdict()->text().toStdString();
-    EXPECT_EQ(visible(u"exchangeDialog"_qs)->windowTitle(),
-              u"Replace practice-mss.example on practice-mss"_qs);
-    ASSERT_TRUE(press(u"applyCertificateButton"_qs));
+    EXPECT_EQ(visible(u"exchangeDialog"_s)->windowTitle(),
+              u"Replace practice-mss.example on practice-mss"_s);
+    ASSERT_TRUE(press(u"applyCertificateButton"_s));
     EXPECT_TRUE(window().findChild<WorkWatch*>()->isAnythingUnderWay());
-    ASSERT_TRUE(press(u"leaveExchangeButton"_qs));
+    ASSERT_TRUE(press(u"leaveExchangeButton"_s));
     ASSERT_TRUE(waitForVerdict("The new certificate is installed"))
         << verdict()->text().toStdString();
     EXPECT_EQ(verdict()->content().tone, Tone::Ok);
 
-    ASSERT_TRUE(press(u"exchangeButton"_qs));
-    ASSERT_TRUE(press(u"restoreCertificateButton"_qs));
-    ASSERT_TRUE(press(u"applyCertificateButton"_qs));
+    ASSERT_TRUE(press(u"exchangeButton"_s));
+    ASSERT_TRUE(press(u"restoreCertificateButton"_s));
+    ASSERT_TRUE(press(u"applyCertificateButton"_s));
     EXPECT_TRUE(waitForVerdict("The previous certificate is back"))
         << verdict()->text().toStdString();
 }

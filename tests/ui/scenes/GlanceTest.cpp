@@ -45,8 +45,8 @@ TEST_P(Glance, FitsALaptop)
     const auto* page = window->findChild<QStackedWidget*>();
     for (const QWidget* widget : page->findChildren<QWidget*>()) {
         if (const QString text = wordsOf(widget); widget->isVisibleTo(window) && !text.isEmpty()) {
-            words += text.split(QRegularExpression(u"\\s+"_qs), Qt::SkipEmptyParts).size();
-            primaries += widget->isEnabled() && widget->property("kind") == u"primary"_qs ? 1 : 0;
+            words += text.split(QRegularExpression(u"\\s+"_s), Qt::SkipEmptyParts).size();
+            primaries += widget->isEnabled() && widget->property("kind") == u"primary"_s ? 1 : 0;
             EXPECT_TRUE(page->rect().contains(widget->mapTo(page, widget->rect().bottomRight())))
                 << text.toStdString();
         }

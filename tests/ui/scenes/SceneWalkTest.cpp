@@ -376,7 +376,7 @@ TEST_P(SceneWalk, NothingIsCutOrOutOfReach)
         QWidget* window = scene.build(stage, theme);
         ASSERT_NE(window, nullptr) << scene.name.toStdString();
         for (QPushButton* fold : window->findChildren<QPushButton*>()) {
-            if (look.texts != nullptr && fold->property("kind") == u"fold"_qs) {
+            if (look.texts != nullptr && fold->property("kind") == u"fold"_s) {
                 fold->setChecked(true);
             }
         }

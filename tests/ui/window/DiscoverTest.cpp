@@ -75,7 +75,7 @@ protected:
     {
         find<QComboBox>("settingsScope")->setCurrentText(test::text(scope));
         const auto* field = find<QLineEdit>("setting-port");
-        return u"[%1] %2, %3"_qs
+        return u"[%1] %2, %3"_s
             .arg(field->text(), field->placeholderText(), find<QLabel>("source-port")->text())
             .toStdString();
     }
@@ -87,7 +87,7 @@ protected:
     void runServices()
     {
         test::runStandInServices(hosts);
-        ASSERT_TRUE(services->systems().accept(*services->systems().find(u"service"_qs).value()));
+        ASSERT_TRUE(services->systems().accept(*services->systems().find(u"service"_s).value()));
     }
     QString focusedName() { return find<QWidget>("connectDialog")->focusWidget()->objectName(); }
 
@@ -109,7 +109,7 @@ TEST_F(DiscoverHosts, OnlyConfirmedMembersAreContactedAndOnlyTypedValuesAreStore
     const ClusterFile file = stored().at(0).file;
     ASSERT_EQ(file.nodes.size(), 2U);
     EXPECT_TRUE(file.settings.empty() && file.nodes[0].settings.empty());
-    EXPECT_EQ(file.nodes[1].settings, (Variables{{u"port"_qs, u"7"_qs}}));
+    EXPECT_EQ(file.nodes[1].settings, (Variables{{u"port"_s, u"7"_s}}));
     EXPECT_EQ(hosts.logins("a"), 1);
     EXPECT_EQ(hosts.logins("c"), 0);
 }
@@ -133,12 +133,12 @@ TEST_F(DiscoverHosts, AWrongSettingIsReportedAndCorrectedWithoutRetyping)
     EXPECT_EQ(portFor("b"), "[] 0, set for all hosts");
     EXPECT_EQ(portFor("All hosts"), "[0] 0, set for all hosts");
     type("setting-port", "");
-    find<QPlainTextEdit>("hostsEdit")->appendPlainText(u"c"_qs);
+    find<QPlainTextEdit>("hostsEdit")->appendPlainText(u"c"_s);
     ASSERT_TRUE(goOnTo(Step::Connected));
 
     EXPECT_EQ(stored().size(), 1U);
     const auto status = test::waitFor(services->clusters().service(id)->refresh()).value();
-    EXPECT_EQ(status->snapshot->nodes.at(2).last.value().self.roles, QStringList{u"1003/4"_qs});
+    EXPECT_EQ(status->snapshot->nodes.at(2).last.value().self.roles, QStringList{u"1003/4"_s});
     EXPECT_EQ(status->identity.environment, Environment::Test);
 }
 
@@ -180,9 +180,9 @@ TEST_F(DiscoverHosts, AnyServiceIsChosenTriedAndConnected)
     EXPECT_TRUE(stored().empty());
     ASSERT_TRUE(goOnTo(Step::Environment));
     EXPECT_EQ(focusedName().section(u'-', 0, 0), u"connect");
-    EXPECT_EQ(stored().at(0).file.settings, (Variables{{u"unit"_qs, u"queue"_qs},
-                                                       {u"health"_qs, test::text(command)},
-                                                       {u"min-up"_qs, u"2"_qs}}));
+    EXPECT_EQ(stored().at(0).file.settings, (Variables{{u"unit"_s, u"queue"_s},
+                                                       {u"health"_s, test::text(command)},
+                                                       {u"min-up"_s, u"2"_s}}));
 }
 
 TEST_F(DiscoverHosts, AnEditedHealthCommandIsTriedAgain)
@@ -211,7 +211,7 @@ TEST_F(DiscoverHosts, AMissingSettingGetsTheFocus)
     ASSERT_TRUE(goOnTo(Step::Service) && press("productLink"));
     auto* system = find<QComboBox>("systemCombo");
     EXPECT_EQ(system->currentIndex(), -1);
-    system->setCurrentIndex(system->findData(u"service"_qs));
+    system->setCurrentIndex(system->findData(u"service"_s));
     type("setting-unit", "queue");
     ASSERT_TRUE(press("testHostsButton"));
     EXPECT_TRUE(find<NoticeBar>("connectNotice")->text().contains(u"Health command (health)"));
@@ -246,8 +246,8 @@ TEST_F(DiscoverHosts, TheOtherSystemsAreOfferedInTheSamePass)
 
     const auto known = stored();
     ASSERT_EQ(known.size(), 2U);
-    EXPECT_EQ(service::called(known, u"demo@a"_qs).value()->file.name, u"orders");
-    EXPECT_EQ(service::called(known, u"other@a"_qs).value()->file.name, u"other@a")
+    EXPECT_EQ(service::called(known, u"demo@a"_s).value()->file.name, u"orders");
+    EXPECT_EQ(service::called(known, u"other@a"_s).value()->file.name, u"other@a")
         << "the name is taken";
 }
 

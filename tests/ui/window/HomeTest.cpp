@@ -345,8 +345,8 @@ QStringList manualPages()
 {
     QStringList pages;
     for (const QString& folder :
-         {u"docs/"_qs, u"docs/guide/"_qs, u"docs/systems/"_qs, u"docs/reference/"_qs}) {
-        for (const QString& name : QDir(test::sourcePath(folder)).entryList({u"*.md"_qs})) {
+         {u"docs/"_s, u"docs/guide/"_s, u"docs/systems/"_s, u"docs/reference/"_s}) {
+        for (const QString& name : QDir(test::sourcePath(folder)).entryList({u"*.md"_s})) {
             pages.append(u'/' + folder + name);
         }
     }
@@ -391,10 +391,10 @@ TEST_F(Home, KeepsTheFocusOnTheSameNeedAsTimePasses)
 TEST_F(Home, EveryLinkWithinTheGuideLeadsToItsSection)
 {
     GuideWindow guide(theme, nullptr);
-    const QRegularExpression link(uR"(\]\(([\w./-]+\.(?:md|json))?(#[^)]+)?\))"_qs);
+    const QRegularExpression link(uR"(\]\(([\w./-]+\.(?:md|json))?(#[^)]+)?\))"_s);
     std::set<QString> targets;
     for (const QString& path : manualPages()) {
-        QFile page(u":/quorate/manual"_qs + path);
+        QFile page(u":/quorate/manual"_s + path);
         ASSERT_TRUE(page.open(QIODevice::ReadOnly)) << path.toStdString();
         for (const auto& match : link.globalMatch(QString::fromUtf8(page.readAll()))) {
             targets.insert(QUrl(path).resolved(QUrl(match.captured(1))).path() + match.captured(2));
@@ -406,16 +406,16 @@ TEST_F(Home, EveryLinkWithinTheGuideLeadsToItsSection)
     }
     guide.show();
     const auto* text = guide.findChild<QTextBrowser*>();
-    guide.openPage(u"etcd"_qs);
+    guide.openPage(u"etcd"_s);
     EXPECT_FALSE(text->toPlainText().startsWith(u"Reference"));
-    ASSERT_TRUE(guide.followLink(QUrl(u"../quoratectl.schema.json"_qs)));
+    ASSERT_TRUE(guide.followLink(QUrl(u"../quoratectl.schema.json"_s)));
     EXPECT_TRUE(text->toPlainText().contains(u"$schema"));
-    ASSERT_TRUE(guide.followLink(QUrl(u"reference/etcd.md"_qs)));
+    ASSERT_TRUE(guide.followLink(QUrl(u"reference/etcd.md"_s)));
     EXPECT_TRUE(text->toPlainText().startsWith(u"Reference: etcd"));
-    ASSERT_TRUE(guide.followLink(QUrl(u"#checks"_qs)));
+    ASSERT_TRUE(guide.followLink(QUrl(u"#checks"_s)));
     EXPECT_GT(text->verticalScrollBar()->value(), 0);
     EXPECT_LT(text->cursorRect().top(), text->height() / 4);
-    EXPECT_FALSE(guide.followLink(QUrl(u"#no-such-section"_qs)));
+    EXPECT_FALSE(guide.followLink(QUrl(u"#no-such-section"_s)));
 }
 
 TEST_F(Home, ALossOfQuorumIsDatedLikeItsEventAfterARestart)

@@ -101,23 +101,23 @@ TEST_F(MaintenanceWizard, WhatIsChosenReachesChecksAndPlan)
 procedure::CheckResult failedHostCheck(const QString& id)
 {
     return {id,
-            u"Title"_qs,
+            u"Title"_s,
             Severity::Error,
             procedure::CheckOutcome::Failed,
-            NodeId{u"n"_qs},
-            u"It is masked"_qs,
-            u"Unmask it"_qs};
+            NodeId{u"n"_s},
+            u"It is masked"_s,
+            u"Unmask it"_s};
 }
 
 TEST_F(MaintenanceWizard, AFailedCheckCanBeOverriddenButNotTheQuorumRule)
 {
-    upgrades.nextChecks = {failedHostCheck(u"quorum-margin"_qs)};
+    upgrades.nextChecks = {failedHostCheck(u"quorum-margin"_s)};
     ASSERT_TRUE(press("startWizardButton"));
     ASSERT_TRUE(next());
     ASSERT_TRUE(test::waitUntil([&] { return !controller().isBusy(); }));
     ASSERT_TRUE(press("allChecksButton"));
     EXPECT_FALSE(find<QCheckBox>("overrideCheck")->isVisible());
-    upgrades.nextChecks = {failedHostCheck(u"unit"_qs)};
+    upgrades.nextChecks = {failedHostCheck(u"unit"_s)};
     ASSERT_TRUE(press("checksAgainButton"));
     ASSERT_TRUE(test::waitUntil([&] { return find<QCheckBox>("overrideCheck")->isVisible(); }));
     EXPECT_FALSE(controller().canGoOn());
@@ -128,35 +128,35 @@ TEST_F(MaintenanceWizard, AFailedCheckCanBeOverriddenButNotTheQuorumRule)
         controller().accept(warning.id, true);
     }
     ASSERT_TRUE(next());
-    EXPECT_EQ(runs.started.at(0).overrides, QStringList{u"unit"_qs});
+    EXPECT_EQ(runs.started.at(0).overrides, QStringList{u"unit"_s});
 }
 
 TEST_F(MaintenanceWizard, ThePreflightButtonListsWhatDidNotPass)
 {
-    upgrades.nextChecks.push_back(failedHostCheck(u"unit"_qs));
+    upgrades.nextChecks.push_back(failedHostCheck(u"unit"_s));
     ASSERT_TRUE(press("preflightButton"));
     ASSERT_TRUE(test::waitUntil([&] { return !dialogs.messages.empty(); }));
     EXPECT_TRUE(upgrades.asked.at(0).procedure.isEmpty());
     EXPECT_EQ(dialogs.messages[0].tone, Tone::Bad);
     ASSERT_EQ(dialogs.messages[0].table.rows.size(), 1U);
-    EXPECT_EQ(dialogs.messages[0].table.rows[0].last(), u"It is masked. Unmask it."_qs);
+    EXPECT_EQ(dialogs.messages[0].table.rows[0].last(), u"It is masked. Unmask it."_s);
 }
 
 TEST_F(MaintenanceWizard, ANodeCommandOffersTheSameOverride)
 {
     auto& cluster = clusters->at(0);
     window->nodeActions().setNode(cluster.status()->snapshot->nodes.front().id.value);
-    cluster.hostChecks = {failedHostCheck(u"shared-host"_qs)};
+    cluster.hostChecks = {failedHostCheck(u"shared-host"_s)};
     window->nodeActions().trigger(act::Drain{});
     ASSERT_TRUE(test::waitUntil([&] { return !dialogs.errors.empty(); }));
     EXPECT_TRUE(dialogs.confirmations.empty());
-    cluster.hostChecks = {failedHostCheck(u"unit"_qs)};
+    cluster.hostChecks = {failedHostCheck(u"unit"_s)};
     dialogs.confirmAnswers = {true};
-    dialogs.consents = QStringList{u"local-data"_qs, u"unit"_qs};
+    dialogs.consents = QStringList{u"local-data"_s, u"unit"_s};
     window->nodeActions().trigger(act::Drain{});
     ASSERT_TRUE(test::waitUntil([&] { return !cluster.sent.empty(); }));
-    EXPECT_EQ(dialogs.confirmations.at(0).risks, QStringList{u"n: It is masked. Unmask it."_qs});
-    EXPECT_EQ(cluster.overridden, QStringList{u"unit"_qs});
+    EXPECT_EQ(dialogs.confirmations.at(0).risks, QStringList{u"n: It is masked. Unmask it."_s});
+    EXPECT_EQ(cluster.overridden, QStringList{u"unit"_s});
 }
 
 TEST_F(MaintenanceWizard, ItStartsFromThePlanWithoutStaging)

@@ -18,7 +18,7 @@ protected:
         runs.add(view);
         open(fixtures::manyWorkers(300));
         window->resize(1366, 768);
-        window->showPane(u"upgradePane"_qs);
+        window->showPane(u"upgradePane"_s);
         test::drainEvents();
     }
     QStringList shownNodes()
@@ -43,10 +43,10 @@ protected:
 TEST_F(ManyNodesPage, ItNamesTheNodesInWorkAndCountsTheOthersWithinASmallScreen)
 {
     openRun();
-    EXPECT_EQ(shownNodes().join(u' '), u"worker-122 worker-123 worker-124"_qs);
-    EXPECT_EQ(find<QLabel>("runCounts")->text(), u"In progress: 3 · Done: 121 · To do: 176"_qs);
+    EXPECT_EQ(shownNodes().join(u' '), u"worker-122 worker-123 worker-124"_s);
+    EXPECT_EQ(find<QLabel>("runCounts")->text(), u"In progress: 3 · Done: 121 · To do: 176"_s);
     const QAbstractItemModel* model = find<TableView>("progressTable")->model();
-    EXPECT_EQ(model->index(2, model->columnCount() - 1).data(), u"Drain the node"_qs);
+    EXPECT_EQ(model->index(2, model->columnCount() - 1).data(), u"Drain the node"_s);
     for (const char* name : {"runCounts", "progressTable", "runDetailsFold"}) {
         const auto* part = find<QWidget>(name);
         const QRect place(part->mapTo(window.get(), QPoint()), part->size());
@@ -61,9 +61,9 @@ TEST_F(ManyNodesPage, AFailedNodeComesFirstAndOneBetweenTwoStepsStays)
     stepOf(124, run::StepState::Running).state = run::StepState::Done;
     stepOf(7, run::StepState::Done).state = run::StepState::Failed;
     openRun();
-    EXPECT_EQ(shownNodes().join(u' '), u"worker-7 worker-123 worker-122 worker-124"_qs);
+    EXPECT_EQ(shownNodes().join(u' '), u"worker-7 worker-123 worker-122 worker-124"_s);
     EXPECT_EQ(find<QLabel>("runCounts")->text(),
-              u"Failed: 2 · In progress: 2 · Done: 120 · To do: 176"_qs);
+              u"Failed: 2 · In progress: 2 · Done: 120 · To do: 176"_s);
 }
 
 TEST_F(ManyNodesPage, AFoldedSectionIsFilledWhenItIsOpened)
@@ -97,13 +97,13 @@ TEST(ManyNodesChecks, PassesShareARowAndEachFailureKeepsItsOwn)
     std::vector<procedure::CheckResult> results;
     for (int worker = 1; worker <= 300; ++worker) {
         results.push_back(
-            {u"drain"_qs, u"Drain"_qs, Severity::Error,
+            {u"drain"_s, u"Drain"_s, Severity::Error,
              worker > 298 ? procedure::CheckOutcome::Failed : procedure::CheckOutcome::Passed,
              fixtures::workerId(worker), Text(QString::number(worker)), Text()});
     }
     const std::vector<CheckRow> rows = checkRows(results);
     ASSERT_EQ(rows.size(), 3U);
-    EXPECT_EQ(rows[1].node, u"worker-300"_qs);
+    EXPECT_EQ(rows[1].node, u"worker-300"_s);
     EXPECT_TRUE(rows[2].node.endsWith(u"worker-5 and 293 more"));
     EXPECT_EQ(rows[2].found, QString());
 }
@@ -113,7 +113,7 @@ TEST(ManyNodesChecks, APlanGetsTheFirstFindingsOfACheckAndACountOfTheRest)
     std::vector<procedure::CheckResult> findings;
     for (int worker = 1; worker <= 300; ++worker) {
         procedure::CheckResult& finding = findings.emplace_back();
-        finding.id = worker > 295 ? u"rare"_qs : u"common"_qs;
+        finding.id = worker > 295 ? u"rare"_s : u"common"_s;
         finding.node = fixtures::workerId(worker);
     }
     const auto kept = service::withManyFindingsCounted(findings);

@@ -152,8 +152,7 @@ TEST_F(MembersWindow, AFailedHostCheckMustBeOverriddenAndThenIsNamedInTheTitle)
     ASSERT_EQ(dialogs.confirmations[0].consents.size(), 1U) << "it repairs the other check";
     EXPECT_EQ(dialogs.confirmations[0].consents[0].id, u"unit");
     EXPECT_TRUE(dialogs.confirmations[1].title.contains(u"overriding the check unit"));
-    EXPECT_EQ(dialogs.confirmations[1].risks,
-              QStringList({u"unit failed."_qs, u"room failed."_qs}));
+    EXPECT_EQ(dialogs.confirmations[1].risks, QStringList({u"unit failed."_s, u"room failed."_s}));
     EXPECT_TRUE(clusters->at(0).changes.empty());
 }
 

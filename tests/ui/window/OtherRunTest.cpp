@@ -15,7 +15,7 @@ namespace {
 
 class OtherRunTest : public WindowFixture {
 protected:
-    fixtures::FailedUpgrade etcd{upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs};
+    fixtures::FailedUpgrade etcd{upgrades, u"etcd"_s, u"3.4.23"_s, u"3.5.16"_s};
 };
 
 TEST_F(OtherRunTest, AColleagueGetsNoAllClearButNoAlarmEither)
@@ -37,7 +37,7 @@ TEST_F(OtherRunTest, AColleagueGetsNoAllClearButNoAlarmEither)
 TEST_F(OtherRunTest, ThePageFollowsTheRunToItsStopAndSaysWhy)
 {
     open(etcd.seenByColleague(false));
-    window->showPane(u"upgradePane"_qs);
+    window->showPane(u"upgradePane"_s);
     test::drainEvents();
     ASSERT_NE(find<TableView>("otherRunSteps"), nullptr);
     EXPECT_EQ(find<TableView>("otherRunSteps")->model()->rowCount(), std::ssize(etcd.plan.steps));
@@ -66,9 +66,9 @@ TEST_F(OtherRunTest, TakingOverNeedsEachConsentAndClosingTheDialogGivesUp)
 {
     open(etcd.seenByColleague(true));
     const service::TakeOverOffer offer{.run = service::otherRunOf(*clusters->at(0).status()),
-                                       .differences = {{u"Install"_qs, {u"+ reboot"_qs}}},
-                                       .differencesId = u"plan-1"_qs,
-                                       .silentPeer = NodeId{u"kv-2"_qs}};
+                                       .differences = {{u"Install"_s, {u"+ reboot"_s}}},
+                                       .differencesId = u"plan-1"_s,
+                                       .silentPeer = NodeId{u"kv-2"_s}};
     std::optional<service::TakeOverRequest> asked;
     const Resolver<RunId> started;
     QDialog* dialog = makeTakeOverDialog(

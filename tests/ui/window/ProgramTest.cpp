@@ -113,9 +113,9 @@ TEST_F(ProgramTest, LeavingAStoppedRunOffersAHandOverAndWaitsForIt)
     openWith(fixtures::runPausedWrongVersion());
     runs.handedOver.emplace().resolve(fail(cancelledError()));
     dialogs.confirmAnswers = {true, true};
-    dialogs.consents = {u"hand-over"_qs};
+    dialogs.consents = {u"hand-over"_s};
     EXPECT_FALSE(window->close());
-    EXPECT_EQ(dialogs.confirmations.at(0).consents.at(0).id, u"hand-over"_qs);
+    EXPECT_EQ(dialogs.confirmations.at(0).consents.at(0).id, u"hand-over"_s);
     test::waitUntil([this] { return dialogs.errors.size() == 1; });
     runs.handedOver.emplace();
     find<QAction>("quitAction")->trigger();
@@ -142,11 +142,11 @@ TEST_F(ProgramTest, AScheduledRunIsAskedAboutAndOutlastsTheWindow)
     openWith(view);
     dialogs.confirmAnswers = {false};
     find<QAction>("quitAction")->trigger();
-    EXPECT_EQ(dialogs.confirmations.at(0).title, u"A run is scheduled"_qs);
+    EXPECT_EQ(dialogs.confirmations.at(0).title, u"A run is scheduled"_s);
     EXPECT_TRUE(dialogs.confirmations.at(0).consequence.startsWith(u"The run on "));
     window->close();
     EXPECT_FALSE(QApplication::quitOnLastWindowClosed());
-    EXPECT_EQ(background->toolTip(), u"Quorate: a run is scheduled"_qs);
+    EXPECT_EQ(background->toolTip(), u"Quorate: a run is scheduled"_s);
 }
 
 TEST_F(ProgramTest, WithoutATrayClosingExplainsAndThenMinimises)
@@ -154,7 +154,7 @@ TEST_F(ProgramTest, WithoutATrayClosingExplainsAndThenMinimises)
     openWith(fixtures::runAtNodeTwo());
     dialogs.immediate = false;
     window->close();
-    EXPECT_EQ(dialogs.messages.at(0).title, u"The run continues in the background"_qs);
+    EXPECT_EQ(dialogs.messages.at(0).title, u"The run continues in the background"_s);
     EXPECT_TRUE(window->isVisible() && !window->isMinimized());
     dialogs.answerNext();
     test::drainEvents();

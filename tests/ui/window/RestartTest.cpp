@@ -38,14 +38,14 @@ protected:
 TEST_F(EtcdWindow, RestartIsOnTheNodeAndRestartAllForgetsThatNode)
 {
     openEtcd(fixtures::runningEtcd(), "nodesPane");
-    window->nodeActions().setNode(u"kv-2"_qs);
-    EXPECT_EQ(window->findChild<QWidget*>(u"task-node-restart"_qs), nullptr);
+    window->nodeActions().setNode(u"kv-2"_s);
+    EXPECT_EQ(window->findChild<QWidget*>(u"task-node-restart"_s), nullptr);
     EXPECT_TRUE(find<QWidget>("nodeDetail")->isAncestorOf(find<QWidget>("restartButton")));
     EXPECT_TRUE(find<QWidget>("restartButton")->isVisible());
     EXPECT_TRUE(find<QWidget>("restartAllButton")->isVisible());
     ASSERT_TRUE(press("restartButton") && reachesPlan());
     EXPECT_EQ(upgrades.asked.back().procedure.value, u"etcd-restart");
-    EXPECT_EQ(upgrades.asked.back().nodes, std::vector{NodeId{u"kv-2"_qs}});
+    EXPECT_EQ(upgrades.asked.back().nodes, std::vector{NodeId{u"kv-2"_s}});
 
     upgrades.asked.clear();
     ASSERT_TRUE(press("restartAllAction") && reachesPlan());
@@ -75,7 +75,7 @@ TEST_F(EtcdWindow, TheNodeTableSaysWhyEachNodeIsNotReady)
 {
     openEtcd(fixtures::etcdWithoutQuorum(), "nodesPane");
     const auto* model = find<QWidget>("nodeListPage")->findChild<TableView*>()->model();
-    EXPECT_EQ(model->index(0, 1).data(), u"Service stopped · The service etcd is inactive"_qs);
+    EXPECT_EQ(model->index(0, 1).data(), u"Service stopped · The service etcd is inactive"_s);
     EXPECT_TRUE(model->index(2, 1).data().toString().startsWith(u"Running without quorum · "));
 }
 
@@ -87,7 +87,7 @@ TEST_F(EtcdWindow, ACancelledRunCountsItsNodesAndLeavesTheOtherBarsEmpty)
     window->showRun(view.id);
     const auto* card = find<ProblemCard>("runAttention");
     EXPECT_EQ(card->content().title, u"1 of 3 nodes restarted");
-    EXPECT_EQ(card->text().count(u"Cancelled"_qs), 1);
+    EXPECT_EQ(card->text().count(u"Cancelled"_s), 1);
     const auto lines = progressLines(view, nullptr, clock.now());
     ASSERT_EQ(lines.size(), 3U);
     EXPECT_EQ(lines[0].bars.at(ProgressLine::Restart).share, 1);
@@ -116,27 +116,27 @@ TEST_F(EtcdWindow, APauseOnRequestIsNoWarning)
 
 TEST_F(EtcdWindow, AnUpgradeWithoutARollbackProcedureOffersNone)
 {
-    fixtures::FailedUpgrade night(upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs);
-    const RunId id = night.stopAt(runs, u"kv-2"_qs).id;
+    fixtures::FailedUpgrade night(upgrades, u"etcd"_s, u"3.4.23"_s, u"3.5.16"_s);
+    const RunId id = night.stopAt(runs, u"kv-2"_s).id;
     for (procedure::Procedure& each : upgrades.shipped) {
         each.rollback = {};
     }
     open(night.status());
     window->showRun(id);
     EXPECT_TRUE(window->upgradePane().isRunShown());
-    EXPECT_EQ(window->findChild<QObject*>(u"rollBackRunButton"_qs), nullptr);
+    EXPECT_EQ(window->findChild<QObject*>(u"rollBackRunButton"_s), nullptr);
 }
 
 TEST_F(EtcdWindow, APlannedOutageIsNamedAsSuchUntilItsRunStops)
 {
     auto status = fixtures::makeStatus(fixtures::stoppedEtcd().identity,
-                                       {{.name = u"kv-1"_qs, .state = NodeState::NotReady}});
+                                       {{.name = u"kv-1"_s, .state = NodeState::NotReady}});
     openEtcd(status, "overviewPane");
     run::RunView view;
-    view.id = RunId{u"9c40"_qs};
+    view.id = RunId{u"9c40"_s};
     view.cluster = status.identity;
     view.phase = run::RunPhase::Running;
-    view.nodeOut = NodeId{u"kv-1"_qs};
+    view.nodeOut = NodeId{u"kv-1"_s};
     runs.add(view);
     clusters->at(0).setStatus(status);
     const auto headline = [&] { return service::headlineOf(status, runs.view(view.id)); };
@@ -160,7 +160,7 @@ TEST_F(EtcdWindow, TheAdviceOnADamagedMemberNamesItAndDoesNotSayToWait)
     openEtcd(fixtures::etcdWithDamagedMember(), "overviewPane");
     const auto ways = service::waysOut(clusters->at(0), upgrades, runs);
     ASSERT_GE(ways.size(), 2U);
-    EXPECT_EQ(service::damagedMemberOf(ways.front()), NodeId{u"kv-3"_qs});
+    EXPECT_EQ(service::damagedMemberOf(ways.front()), NodeId{u"kv-3"_s});
     EXPECT_TRUE(ways.front().text.english().contains(u"member reinitialise kv-3"));
     for (const service::WayOut& way : ways) {
         EXPECT_FALSE(way.text.english().contains(u"only need time"));
@@ -172,7 +172,7 @@ TEST_F(EtcdWindow, TheAdviceOnADamagedMemberNamesItAndDoesNotSayToWait)
     EXPECT_TRUE(
         dialogs.confirmations.at(0).consequence.contains(u"kv-3 gets a new copy of the data"));
     const auto forecast = service::forecastOf(
-        {NodeId{u"kv-3"_qs}, service::hostCandidate(u"kv-3"_qs)}, *clusters->at(0).status());
+        {NodeId{u"kv-3"_s}, service::hostCandidate(u"kv-3"_s)}, *clusters->at(0).status());
     EXPECT_EQ(forecast.moments.at(1).when.english(), u"While kv-3 copies the data");
 }
 

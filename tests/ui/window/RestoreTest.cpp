@@ -61,7 +61,7 @@ TEST_F(RestoreWindow, AStoppedRunComesBeforeEveryRemedy)
     openStopped();
     const auto remedies = service::waysOut(clusters->at(0), upgrades, runs);
     run::RunView stopped;
-    stopped.id = RunId{u"9c40"_qs};
+    stopped.id = RunId{u"9c40"_s};
     stopped.cluster = clusters->at(0).status()->identity;
     stopped.phase = run::RunPhase::Paused;
     runs.add(stopped);
@@ -73,7 +73,7 @@ TEST_F(RestoreWindow, AStoppedRunComesBeforeEveryRemedy)
 TEST_F(RestoreWindow, NoRemedyIsSuggestedDuringAReboot)
 {
     openStopped();
-    clusters->at(0).underWay = {{.node = NodeId{u"kv-1"_qs}, .act = act::Reboot{}}};
+    clusters->at(0).underWay = {{.node = NodeId{u"kv-1"_s}, .act = act::Reboot{}}};
     EXPECT_TRUE(service::waysOut(clusters->at(0), upgrades, runs).empty());
     clusters->at(0).underWay.front().ended = true;
     EXPECT_FALSE(service::waysOut(clusters->at(0), upgrades, runs).empty());
@@ -84,7 +84,7 @@ TEST_F(RestoreWindow, NoRemedyIsSuggestedForANodeThatHasNotBeenPolled)
     openStopped();
     auto& cluster = clusters->at(0);
     auto definition = std::make_shared<systems::Definition>();
-    definition->recovery = {{.title = u"Delete its data"_qs, .when = {quorum::kNotReady}}};
+    definition->recovery = {{.title = u"Delete its data"_s, .when = {quorum::kNotReady}}};
     cluster.offline().able.definition = definition;
     service::ClusterStatus status = *cluster.status();
     const auto remediesWith = [&](const NodeRecord& node) {
@@ -93,7 +93,7 @@ TEST_F(RestoreWindow, NoRemedyIsSuggestedForANodeThatHasNotBeenPolled)
         cluster.setStatus(status);
         return service::waysOut(cluster, upgrades, runs).size();
     };
-    const NodeId id{u"kv-1"_qs};
+    const NodeId id{u"kv-1"_s};
     EXPECT_EQ(remediesWith({.id = id, .address = id.value}), 0U);
     EXPECT_EQ(remediesWith({.id = id, .address = id.value, .attemptedAt = TimePoint()}), 1U);
     EXPECT_EQ(remediesWith({.id = id}), 1U) << "a member that is not listed is never polled";
@@ -115,7 +115,7 @@ TEST_F(RestoreWindow, ANewerBackupIsAWarningOnlyIfItCouldNotBeChosen)
     openStopped();
     const product::Backup chosen = clusters->at(0).offline().kept.front();
     product::Backup newer = chosen;
-    newer.id = u"newer.db"_qs;
+    newer.id = u"newer.db"_s;
     newer.createdAt += std::chrono::hours(1);
     const auto preview = [&] {
         return service::Recovery{clusters->at(0), upgrades, runs}
@@ -131,18 +131,18 @@ TEST_F(RestoreWindow, ANewerBackupIsAWarningOnlyIfItCouldNotBeChosen)
 TEST_F(RestoreWindow, AFailedCheckCanBeOverridden)
 {
     openStopped();
-    runs.startChecks = {{u"configuration"_qs,
-                         u"It starts"_qs,
+    runs.startChecks = {{u"configuration"_s,
+                         u"It starts"_s,
                          Severity::Error,
                          procedure::CheckOutcome::Failed,
-                         NodeId{u"kv-2"_qs},
-                         u"An option is wrong"_qs,
+                         NodeId{u"kv-2"_s},
+                         u"An option is wrong"_s,
                          {}}};
     dialogs.confirmAnswers = {true, true, true};
-    dialogs.consents = {u"configuration"_qs};
+    dialogs.consents = {u"configuration"_s};
     pressRestore();
     ASSERT_TRUE(test::waitUntil([&] { return !runs.started.empty(); }));
-    EXPECT_EQ(dialogs.confirmations.at(1).risks, QStringList(u"kv-2: An option is wrong."_qs));
+    EXPECT_EQ(dialogs.confirmations.at(1).risks, QStringList(u"kv-2: An option is wrong."_s));
     EXPECT_EQ(dialogs.confirmations.at(2).typedName, u"kv") << "it is confirmed again";
     EXPECT_TRUE(
         dialogs.confirmations.at(2).title.endsWith(u", overriding the check configuration"));
@@ -161,17 +161,17 @@ TEST_F(RestoreWindow, ATaskForOneNodeTakesTheSelectedOne)
     EXPECT_EQ(window->upgradePane().wizard(), nullptr) << "it would choose a node itself";
     EXPECT_EQ(dialogs.errors.size(), 1U);
 
-    window->nodeActions().setNode(u"kv-3"_qs);
+    window->nodeActions().setNode(u"kv-3"_s);
     ASSERT_TRUE(press("task-hand-over"));
     ASSERT_NE(window->upgradePane().wizard(), nullptr);
-    EXPECT_EQ(window->upgradePane().wizard()->controller().parameter({.id = u"to"_qs}), u"kv-3");
+    EXPECT_EQ(window->upgradePane().wizard()->controller().parameter({.id = u"to"_s}), u"kv-3");
 
     find<QAction>("nodesPaneAction")->trigger();
-    window->nodeActions().setNode(u"kv-2"_qs);
+    window->nodeActions().setNode(u"kv-2"_s);
     ASSERT_TRUE(press("restartAction"));
     const UpgradeController& restart = window->upgradePane().wizard()->controller();
     EXPECT_EQ(restart.method()->id.value, u"etcd-restart");
-    EXPECT_EQ(restart.chosenNodes(), std::vector{NodeId{u"kv-2"_qs}});
+    EXPECT_EQ(restart.chosenNodes(), std::vector{NodeId{u"kv-2"_s}});
 }
 
 TEST_F(RestoreWindow, ASilentHostMustBeNamed)
@@ -200,7 +200,7 @@ TEST_F(RestoreWindow, ARecoveryInProductionNeedsTheName)
     openStopped();
     auto status = *clusters->at(0).status();
     for (const auto& [environment, name] :
-         {std::pair(Environment::Test, u""_qs), {Environment::Production, u"kv"_qs}}) {
+         {std::pair(Environment::Test, u""_s), {Environment::Production, u"kv"_s}}) {
         status.identity.environment = environment;
         clusters->at(0).setStatus(status);
         dialogs.confirmAnswers = {false};

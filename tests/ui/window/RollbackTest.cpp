@@ -18,7 +18,7 @@ protected:
     {
         night.emplace(upgrades, system, from, to);
     }
-    void SetUp() override { upgrade(u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs); }
+    void SetUp() override { upgrade(u"etcd"_s, u"3.4.23"_s, u"3.5.16"_s); }
     /// The target and the order, or the code of the refusal.
     std::string rollbackOf(const RunId& id)
     {
@@ -46,7 +46,7 @@ protected:
 
 TEST_F(RunRollback, TakesTwoClicksAndNeverStartsByItself)
 {
-    const RunId id = night->stopAt(runs, u"kv-2"_qs).id;
+    const RunId id = night->stopAt(runs, u"kv-2"_s).id;
     ASSERT_EQ(rollbackOf(id), "3.4.23 kv-2 kv-1");
     open(night->status());
     window->showRun(id);
@@ -64,7 +64,7 @@ TEST_F(RunRollback, TakesTwoClicksAndNeverStartsByItself)
 
 TEST_F(RunRollback, TheStoppedRunSaysFirstThatUsersAreNotServed)
 {
-    const RunId id = night->stopAt(runs, u"kv-2"_qs).id;
+    const RunId id = night->stopAt(runs, u"kv-2"_s).id;
     night->nodes.front().state = NodeState::NotReady;
     open(night->status());
     window->showRun(id);
@@ -75,38 +75,38 @@ TEST_F(RunRollback, TheStoppedRunSaysFirstThatUsersAreNotServed)
 
 TEST_F(RunRollback, IncludesAFailedNodeThatStillReportsTheFormerVersion)
 {
-    const RunId id = night->stopAt(runs, u"kv-1"_qs).id;
-    night->nodes[0] = {.name = u"kv-1"_qs, .version = u"3.4.23"_qs};
+    const RunId id = night->stopAt(runs, u"kv-1"_s).id;
+    night->nodes[0] = {.name = u"kv-1"_s, .version = u"3.4.23"_s};
     EXPECT_EQ(rollbackOf(id), "3.4.23 kv-1");
 }
 
 TEST_F(RunRollback, IncludesTheNodesOfAnEarlierAttempt)
 {
-    const RunId first = night->stopAt(runs, u"kv-2"_qs).id;
-    night->nodes[1] = {.name = u"kv-2"_qs, .version = u"3.4.23"_qs};
+    const RunId first = night->stopAt(runs, u"kv-2"_s).id;
+    night->nodes[1] = {.name = u"kv-2"_s, .version = u"3.4.23"_s};
     night->plan =
         night->planFor({{}, night->plan.procedure, upgrades.nextPackage.value(), {}}).value();
-    EXPECT_EQ(rollbackOf(night->stopAt(runs, u"kv-2"_qs).id), "3.4.23 kv-2 kv-1");
+    EXPECT_EQ(rollbackOf(night->stopAt(runs, u"kv-2"_s).id), "3.4.23 kv-2 kv-1");
     EXPECT_EQ(rollbackOf(first), "newer-upgrade");
 }
 
 TEST_F(RunRollback, OfEtcdIsPossibleUntilTheLastMemberRunsTheNewVersion)
 {
-    const RunId id = night->stopAt(runs, u"kv-3"_qs).id;
+    const RunId id = night->stopAt(runs, u"kv-3"_s).id;
     night->nodes[0].leader = true;
     EXPECT_EQ(rollbackOf(id), "3.4.23 kv-3 kv-2 kv-1");
-    night->nodes[2] = {.name = u"kv-3"_qs, .version = u"3.5.16"_qs};
+    night->nodes[2] = {.name = u"kv-3"_s, .version = u"3.5.16"_s};
     EXPECT_EQ(rollbackOf(id), "past-no-return");
 }
 
 TEST_F(RunRollback, OfEtcdIsRefusedOnceTheLastMemberHasRunTheNewVersion)
 {
-    const RunId id = night->stopAt(runs, u"kv-3"_qs).id;
+    const RunId id = night->stopAt(runs, u"kv-3"_s).id;
     run::RunView view = *runs.view(id);
     for (run::StepView& step : view.steps) {
         step.state = step.node ? run::StepState::Done : run::StepState::Failed;
     }
-    view.id = RunId{u"later"_qs};
+    view.id = RunId{u"later"_s};
     runs.plans[view.id] = night->plan;
     runs.add(view);
     EXPECT_EQ(rollbackOf(view.id), "past-no-return"); // although it is down and reports no version
@@ -123,11 +123,11 @@ TEST_F(RunRollback, IsOfflineOnlyIfNoNodeServes)
 
 TEST_F(RunRollback, OfGaleraEndsWithTheFirstNodeOfANewSeries)
 {
-    upgrade(u"galera"_qs, u"10.11.18"_qs, u"10.11.19"_qs);
+    upgrade(u"galera"_s, u"10.11.18"_s, u"10.11.19"_s);
     EXPECT_EQ(procedure::noReturnStep(night->plan), nullptr);
     EXPECT_FALSE(night->plan.pausesAtNoReturn);
-    upgrade(u"galera"_qs, u"10.11.18"_qs, u"11.4.2"_qs);
-    const RunId id = night->stopAt(runs, u"kv-1"_qs).id;
+    upgrade(u"galera"_s, u"10.11.18"_s, u"11.4.2"_s);
+    const RunId id = night->stopAt(runs, u"kv-1"_s).id;
     open(night->status());
     window->showRun(id);
     ASSERT_TRUE(press("rollBackRunButton"));
@@ -138,15 +138,15 @@ TEST_F(RunRollback, OfGaleraEndsWithTheFirstNodeOfANewSeries)
 
 TEST_F(RunRollback, ThePlanOpensAtItsSummaryAndProposesThePauseInProduction)
 {
-    upgrades.nextPlan->warnings.resize(40, {u"note"_qs, Severity::Info, u"A note"_qs});
-    upgrades.nextPlan->warnings.push_back({u"far-down"_qs, Severity::Warning, u"A warning"_qs});
+    upgrades.nextPlan->warnings.resize(40, {u"note"_s, Severity::Info, u"A note"_s});
+    upgrades.nextPlan->warnings.push_back({u"far-down"_s, Severity::Warning, u"A warning"_s});
     open(night->status());
     window->activateWindow();
-    window->showPane(u"upgradePane"_qs);
+    window->showPane(u"upgradePane"_s);
     test::drainEvents();
     window->upgradePane().startWizard();
     wizard().chooseMethod(night->plan.procedure);
-    wizard().beginWith(u"etcd.deb"_qs);
+    wizard().beginWith(u"etcd.deb"_s);
     advanceToPlan(wizard());
     ASSERT_TRUE(showsPlan());
     EXPECT_TRUE(upgrades.asked.back().pausesAtNoReturn);
@@ -158,19 +158,19 @@ TEST_F(RunRollback, ThePlanOpensAtItsSummaryAndProposesThePauseInProduction)
 
 TEST_F(RunRollback, IsRecommendedUnlessTheHostIsAtFault)
 {
-    run::RunView view = night->stopAt(runs, u"kv-2"_qs);
-    view.offers = {{run::RunCommand::RetryStep, u"Retry"_qs, {}},
-                   {run::RunCommand::ConfirmDone, u"Done"_qs, {}},
-                   {run::RunCommand::Cancel, u"Cancel"_qs, {}}};
-    view.attention->error = makeError(ErrorKind::Server, u"command-failed"_qs, {});
+    run::RunView view = night->stopAt(runs, u"kv-2"_s);
+    view.offers = {{run::RunCommand::RetryStep, u"Retry"_s, {}},
+                   {run::RunCommand::ConfirmDone, u"Done"_s, {}},
+                   {run::RunCommand::Cancel, u"Cancel"_s, {}}};
+    view.attention->error = makeError(ErrorKind::Server, u"command-failed"_s, {});
     open(night->status());
     window->showRun(view.id);
     const auto* card = find<ProblemCard>("runAttention");
     for (const auto& [line, buttons] :
-         {std::pair(u"unknown flag: -debug"_qs, "Roll back…|Retry|More"),
-          {u"bind: address already in use"_qs, "Retry|Roll back…|More"}}) {
+         {std::pair(u"unknown flag: -debug"_s, "Roll back…|Retry|More"),
+          {u"bind: address already in use"_s, "Retry|Roll back…|More"}}) {
         view.steps[std::size_t(view.stepNumber - 1)].output =
-            u"Job failed.\nIt reported: %1\nIt did not start.\n"_qs.arg(line);
+            u"Job failed.\nIt reported: %1\nIt did not start.\n"_s.arg(line);
         runs.update(view);
         test::drainEvents();
         QStringList shown;

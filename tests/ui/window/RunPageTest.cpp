@@ -363,7 +363,7 @@ TEST_F(RunPageTest, LongButtonsWrapInsteadOfWideningThePage)
     open(fixtures::proxyPair());
     window->resize(1280, 800);
     window->showRun(view.id);
-    auto* last = find<QWidget>("runAttention")->findChild<QWidget*>(u"moreButton"_qs);
+    auto* last = find<QWidget>("runAttention")->findChild<QWidget*>(u"moreButton"_s);
     last->setMinimumWidth(600);
     find<QWidget>("offer-retry-step")->setMinimumWidth(600);
     EXPECT_TRUE(test::waitUntil([last] {
@@ -512,16 +512,16 @@ TEST_F(RunPageTest, TheFocusComesToTheRunWithItsButtonsInView)
 
 TEST_F(RunPageTest, AScheduledRunShowsItsTimeAndAForecastThatStartsThen)
 {
-    fixtures::FailedUpgrade etcd(upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs);
+    fixtures::FailedUpgrade etcd(upgrades, u"etcd"_s, u"3.4.23"_s, u"3.5.16"_s);
     const run::RunView view = etcd.schedule(runs, std::chrono::hours(10));
     const TimePoint now = fixtures::sceneTime();
     const TimePoint due = now + std::chrono::hours(10);
     open(etcd.status());
     window->showPane(QStringLiteral("upgradePane"));
     window->upgradePane().showRun(view.id);
-    EXPECT_TRUE(find<QLabel>("runMeta")->text().startsWith(u"Scheduled for "_qs
+    EXPECT_TRUE(find<QLabel>("runMeta")->text().startsWith(u"Scheduled for "_s
                                                            + sensibleTimeText(due, now)));
-    EXPECT_EQ(find<QAbstractButton>("offer-pause")->text(), u"Put on hold"_qs);
+    EXPECT_EQ(find<QAbstractButton>("offer-pause")->text(), u"Put on hold"_s);
     for (const LaneChartData& lanes : {lanesOf(view, phaseGroups(view.steps), std::nullopt, now),
                                        lanesOf(etcd.plan, std::nullopt, now)}) {
         EXPECT_EQ(lanes.start, due);
@@ -540,7 +540,7 @@ TEST_F(RunPageTest, AnOverdueStepIsAWarningThatLeadsToItsOutput)
     const auto* card = find<ProblemCard>("runAttention");
     EXPECT_FALSE(card->isVisible());
     step.busySince = fixtures::sceneTime() - Seconds(51);
-    step.heldUpBy = u"node-2 is not ready: PostgreSQL keeps crashing"_qs;
+    step.heldUpBy = u"node-2 is not ready: PostgreSQL keeps crashing"_s;
     runs.update(view);
     EXPECT_EQ(card->content().quote, step.heldUpBy.english());
     EXPECT_EQ(card->content().tone, Tone::Warn);
@@ -572,8 +572,8 @@ TEST_F(RunPageTest, CountsNamedPhasesAndShowsThePointOfNoReturn)
 {
     auto view = fixtures::runAtNodeTwo();
     run::StepView& step = view.steps.at(std::size_t(view.stepNumber) - 1);
-    view.steps.front().namedPhase = u"Server on node-2"_qs;
-    step.namedPhase = u"Agent on node-2"_qs;
+    view.steps.front().namedPhase = u"Server on node-2"_s;
+    step.namedPhase = u"Agent on node-2"_s;
     EXPECT_TRUE(runTitleText(view).endsWith(u"phase 2 of 2"));
     for (run::StepView& each : view.steps) {
         each.isPointOfNoReturn = &each == &step;

@@ -88,7 +88,7 @@ TEST_F(RunRecovery, TheButtonsStayInPlaceWhenTheTextsAroundThemGrow)
     const auto cancelAt = [this] {
         test::drainEvents();
         return find<QWidget>("runPage")
-            ->findChild<QWidget*>(u"moreButton"_qs)
+            ->findChild<QWidget*>(u"moreButton"_s)
             ->mapTo(window.get(), QPoint());
     };
     view.offers.front().title = QStringLiteral("Pause before a");
@@ -145,7 +145,7 @@ TEST_F(RunRecovery, APatchWithABlockedFixIsNoPlainSuccess)
 {
     run::RunView view = fixtures::runSucceeded();
     view.hasBlockedFix = true;
-    view.cause = u"ssl 2 on b"_qs;
+    view.cause = u"ssl 2 on b"_s;
     EXPECT_EQ(resultCard(view, false, fixtures::sceneTime()).tone, Tone::Warn);
     show(view);
     const QString card = find<ProblemCard>("runAttention")->text();
@@ -187,7 +187,7 @@ TEST_F(RunRecovery, EachNodeHasOneRowThatLeadsToItsSteps)
     show(view);
     EXPECT_EQ(nodeStates(), "node-3 Done, node-2 Planned, node-1 Planned");
     EXPECT_FALSE(steps().isVisible());
-    Q_EMIT find<TableView>("progressTable")->idActivated(u"0001"_qs);
+    Q_EMIT find<TableView>("progressTable")->idActivated(u"0001"_s);
     EXPECT_TRUE(steps().isVisible());
     ++view.stepNumber;
     runs.update(view);
@@ -247,7 +247,7 @@ TEST_F(RunRecovery, PlanningAgainLeadsStraightToThePlanButGivesNoConsent)
     view.phase = run::RunPhase::Failed;
     view.method = upgrades.nextPlan->procedure;
     view.packagePath = upgrades.nextPackage->path;
-    runs.plans[view.id].ticket = u"CHG-7"_qs;
+    runs.plans[view.id].ticket = u"CHG-7"_s;
     show(view);
     ASSERT_TRUE(press("planAgainButton"));
     UpgradeController& again = window->upgradePane().wizard()->controller();
@@ -264,7 +264,7 @@ TEST_F(RunRecovery, PlanningAgainLeadsStraightToThePlanButGivesNoConsent)
 TEST_F(RunRecovery, TheRecommendedWayOnIsThePrimaryButton)
 {
     show(fixtures::runPausedWrongVersion());
-    EXPECT_EQ(find<QWidget>("planAgainButton")->property("kind"), u"primary"_qs);
+    EXPECT_EQ(find<QWidget>("planAgainButton")->property("kind"), u"primary"_s);
 }
 
 TEST_F(RunRecovery, AFailedRunIsNotPlannedAgainDuringANewerOne)
@@ -274,7 +274,7 @@ TEST_F(RunRecovery, AFailedRunIsNotPlannedAgainDuringANewerOne)
     failed.phase = run::RunPhase::Failed;
     runs.add(fixtures::runAtNodeTwo());
     show(failed);
-    EXPECT_EQ(window->findChild<QObject*>(u"planAgainButton"_qs), nullptr);
+    EXPECT_EQ(window->findChild<QObject*>(u"planAgainButton"_s), nullptr);
     EXPECT_TRUE(find<ProblemCard>("runAttention")->text().contains(u"A newer run"));
 }
 
@@ -323,7 +323,7 @@ TEST_F(RunRecovery, TheHeaderCallsAnOutagePlannedUntilTheRunStops)
 TEST_F(RunRecovery, ARunStartedElsewhereReplacesAnEarlierSuccess)
 {
     run::RunView earlier = fixtures::runSucceeded();
-    earlier.id = RunId{u"older"_qs};
+    earlier.id = RunId{u"older"_s};
     show(earlier);
     runs.add(fixtures::runPausedWrongVersion());
     EXPECT_EQ(window->upgradePane().runPage().run(), fixtures::runPausedWrongVersion().id);

@@ -21,15 +21,15 @@ class OpenedPlan : public WindowFixture {
 protected:
     void SetUp() override
     {
-        plan.cluster.name = u"theirs"_qs;
+        plan.cluster.name = u"theirs"_s;
         plan.package->sha256 = QByteArray(32, 'p');
-        plan.package->path = u"/nowhere/etcd.deb"_qs;
-        plan.package->files = {{u"etcd.deb"_qs, plan.package->path, 1, plan.package->sha256}};
+        plan.package->path = u"/nowhere/etcd.deb"_s;
+        plan.package->files = {{u"etcd.deb"_s, plan.package->path, 1, plan.package->sha256}};
         open(upgrade.status());
     }
     void openPlan()
     {
-        window->links().openFile(folder.write(u"plan.yaml"_qs, procedure::toYaml(plan)));
+        window->links().openFile(folder.write(u"plan.yaml"_s, procedure::toYaml(plan)));
     }
     UpgradeController& wizard() { return window->upgradePane().wizard()->controller(); }
     bool showsPlan()
@@ -38,13 +38,13 @@ protected:
     }
 
     test::TempDir folder;
-    fixtures::FailedUpgrade upgrade{upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs};
+    fixtures::FailedUpgrade upgrade{upgrades, u"etcd"_s, u"3.4.23"_s, u"3.5.16"_s};
     procedure::Plan plan = upgrade.plan;
 };
 
 TEST_F(OpenedPlan, KeepsItsHashAndGivesItsTicketToTheChangeRequest)
 {
-    const QString package = folder.write(u"etcd.deb"_qs, "p");
+    const QString package = folder.write(u"etcd.deb"_s, "p");
     openPlan();
     ASSERT_TRUE(dialogs.errors.empty()) << dialogs.errors.front().message.english().toStdString();
     ASSERT_TRUE(showsPlan());
@@ -54,23 +54,23 @@ TEST_F(OpenedPlan, KeepsItsHashAndGivesItsTicketToTheChangeRequest)
     test::drainEvents();
     EXPECT_FALSE(find<QWidget>("planSummary")->visibleRegion().isEmpty());
     EXPECT_FALSE(find<QWidget>("pauseAtNoReturnCheck")->isEnabled());
-    find<QLineEdit>("ticketEdit")->setText(u" CHG-7 "_qs);
-    dialogs.fileAnswers = {folder.path(u"request.html"_qs), folder.path(u"again.yaml"_qs)};
+    find<QLineEdit>("ticketEdit")->setText(u" CHG-7 "_s);
+    dialogs.fileAnswers = {folder.path(u"request.html"_s), folder.path(u"again.yaml"_s)};
     ASSERT_TRUE(press("changeRequestButton") && press("savePlanButton"));
-    const QByteArray page = readPlainFile(folder.path(u"request.html"_qs), 1'000'000).value();
+    const QByteArray page = readPlainFile(folder.path(u"request.html"_s), 1'000'000).value();
     EXPECT_TRUE(page.contains("Change request CHG-7<"));
     EXPECT_TRUE(page.contains(procedure::planHash(plan).toLatin1()));
-    EXPECT_EQ(service::readPlan(folder.path(u"again.yaml"_qs)).value().ticket, u"CHG-7"_qs);
+    EXPECT_EQ(service::readPlan(folder.path(u"again.yaml"_s)).value().ticket, u"CHG-7"_s);
 }
 
 TEST_F(OpenedPlan, ShowsWhereTheBackupGoes)
 {
-    procedure::setBackupFolder(plan, folder.path(u"snapshots"_qs));
+    procedure::setBackupFolder(plan, folder.path(u"snapshots"_s));
     plan.package.reset();
     openPlan();
     ASSERT_TRUE(showsPlan());
     EXPECT_THAT(find<KeyValueList>("planNotes")->items(),
-                testing::Contains(KeyValueItem{u"Backup folder"_qs, plan.backupFolder}));
+                testing::Contains(KeyValueItem{u"Backup folder"_s, plan.backupFolder}));
 }
 
 TEST_F(OpenedPlan, IsScheduledWithinItsWindowAndKeepsItsHash)
@@ -96,7 +96,7 @@ TEST_F(OpenedPlan, IsScheduledWithinItsWindowAndKeepsItsHash)
     EXPECT_TRUE(wizard().whyNot().contains(u"would not finish"));
     test::drainEvents();
     find<QCheckBox>("planStartCheck")->setChecked(false);
-    EXPECT_EQ(next->text(), u"Upgrade 3 nodes"_qs);
+    EXPECT_EQ(next->text(), u"Upgrade 3 nodes"_s);
     enter(tonight);
     EXPECT_TRUE(next->text().startsWith(u"Schedule for"));
     ASSERT_TRUE(press("wizardNextButton"));
@@ -111,7 +111,7 @@ TEST_F(OpenedPlan, AsksForAPackageThatIsElsewhere)
     test::drainEvents();
     EXPECT_EQ(wizard().page(), UpgradeController::Page::Package);
     EXPECT_TRUE(wizard().problem().value().message.english().contains(u"etcd.deb was not found"));
-    wizard().choosePackage(folder.write(u"renamed.deb"_qs, "p"));
+    wizard().choosePackage(folder.write(u"renamed.deb"_s, "p"));
     advanceToPlan(wizard());
     ASSERT_TRUE(showsPlan());
     EXPECT_EQ(procedure::planHash(*wizard().plan()), procedure::planHash(plan));
@@ -119,7 +119,7 @@ TEST_F(OpenedPlan, AsksForAPackageThatIsElsewhere)
 
 TEST_F(OpenedPlan, OfAnUnknownClusterNamesItsHosts)
 {
-    plan.cluster.id = ClusterId{u"other"_qs};
+    plan.cluster.id = ClusterId{u"other"_s};
     openPlan();
     EXPECT_EQ(window->upgradePane().wizard(), nullptr);
     EXPECT_TRUE(dialogs.errors.at(0).cure.english().contains(u"kv-1, kv-2, kv-3"));

@@ -115,8 +115,8 @@ TEST_F(Services, AnAppliancesServicesAreCalledSo)
         return test::waitUntil([&] { return titles().startsWith(test::text(start)); });
     };
     openUnpainted(fixtures::gatewayProd(), {fixtures::shopKube()});
-    platform().nextInventory = Inventory{
-        .workloads = {{.kind = u"service"_qs, .name = u"web"_qs, .images = {u"14.1.0"_qs}}}};
+    platform().nextInventory =
+        Inventory{.workloads = {{.kind = u"service"_s, .name = u"web"_s, .images = {u"14.1.0"_s}}}};
     clusters->at(1).offline().nextInventory = fixtures::shopInventory();
     window->showPane(QStringLiteral("productsPane"));
     EXPECT_TRUE(shows("Services Service Running Version")) << titles().toStdString();
@@ -155,9 +155,8 @@ TEST_F(Services, TheFilterAppearsWhenItIsAskedFor)
 TEST_F(Services, TheDetailsListThePropertiesButNoSecret)
 {
     openShop();
-    platform().sets = {
-        {.properties = {{.key = u"db.password"_qs, .value = u"hunter2"_qs},
-                        {.key = u"limit"_qs, .value = u"45"_qs, .usual = u"30"_qs}}}};
+    platform().sets = {{.properties = {{.key = u"db.password"_s, .value = u"hunter2"_s},
+                                       {.key = u"limit"_s, .value = u"45"_s, .usual = u"30"_s}}}};
     readAgain();
     ASSERT_TRUE(test::waitUntil([&] { return valuesOf("itemPropertiesList") == u"45\n(hidden)"; }));
     EXPECT_EQ(find<QAbstractButton>("itemProperties")->text(),

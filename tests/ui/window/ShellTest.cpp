@@ -46,7 +46,7 @@ TEST_F(Shell, PendingCleanupIsAPageThatFollowsTheRuns)
 {
     openUnpainted(fixtures::gatewayProd());
     auto* links =
-        window->findChild<QWidget*>(u"clusterSide"_qs)->findChild<QListWidget*>(u"workList"_qs);
+        window->findChild<QWidget*>(u"clusterSide"_s)->findChild<QListWidget*>(u"workList"_s);
     EXPECT_TRUE(links->isRowHidden(kCleanupLink)) << "there is none";
     find<QAction>("cleanupAction")->trigger();
     const auto* page = find<QWidget>("cleanupPage");
@@ -80,7 +80,7 @@ TEST_F(Shell, PendingCleanupFollowsWhatTheHostsReport)
     service::ClusterStatus status = clean;
     auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
     snapshot->nodes.back().last.value().self.conditions.push_back(
-        {kCleanupTaskNote, Severity::Info, u"Former data is kept"_qs});
+        {kCleanupTaskNote, Severity::Info, u"Former data is kept"_s});
     status.snapshot = snapshot;
     clusters->at(0).setStatus(status);
     ASSERT_TRUE(test::waitUntil([&] { return tasks->items().size() == 1; }));
@@ -88,7 +88,7 @@ TEST_F(Shell, PendingCleanupFollowsWhatTheHostsReport)
     EXPECT_TRUE(link->data(Qt::AccessibleTextRole).toString().endsWith(u"1 open"));
     EXPECT_EQ(attention->needs().at(0).target, u"cleanup");
 
-    for (const QString& second : {u"A copy"_qs, u"Another copy"_qs}) {
+    for (const QString& second : {u"A copy"_s, u"Another copy"_s}) {
         auto next = std::make_shared<ClusterSnapshot>(*snapshot);
         next->nodes.back().last.value().self.conditions.push_back(
             {kCleanupTaskNote, Severity::Info, second});
@@ -122,9 +122,9 @@ TEST_F(Shell, ThePagesForAllClustersHaveNoClusterAboveThem)
         EXPECT_EQ(window->guidePage(), QLatin1String(guide));
     }
     window->showCluster(clusters->clusters().front());
-    window->links().followLink(u"certificates"_qs);
+    window->links().followLink(u"certificates"_s);
     EXPECT_TRUE(find<Pane>("certificatesPane")->isVisible());
-    window->links().followLink(u"all-certificates"_qs);
+    window->links().followLink(u"all-certificates"_s);
     EXPECT_TRUE(find<Pane>("allCertificatesPane")->isVisible());
     window.reset(); // before its services
 }
@@ -132,7 +132,7 @@ TEST_F(Shell, ThePagesForAllClustersHaveNoClusterAboveThem)
 TEST_F(Shell, APageOfAPaneHasItsOwnGuidePage)
 {
     openUnpainted(fixtures::gatewayProd());
-    window->showPane(u"nodesPane"_qs);
+    window->showPane(u"nodesPane"_s);
     EXPECT_EQ(window->guidePage(), u"window");
     auto* pages = find<Pane>("nodesPane")->findChild<PageStack*>({}, Qt::FindDirectChildrenOnly);
     pages->setCurrentWidget(find<QWidget>("backupsPage"));
@@ -172,7 +172,7 @@ TEST_F(Shell, AStatusMessageDisappearsWithTimeOrWithItsCluster)
     openUnpainted(fixtures::gatewayProd(), {fixtures::keysEmea()});
     auto* strip = window->findChild<StatusStrip*>();
     const auto* label = find<QLabel>("messageLabel");
-    strip->tell(u"Refused"_qs);
+    strip->tell(u"Refused"_s);
     strip->refresh(&clusters->at(0));
     EXPECT_FALSE(label->text().isEmpty());
     clock.advance(std::chrono::minutes(1));
@@ -182,7 +182,7 @@ TEST_F(Shell, AStatusMessageDisappearsWithTimeOrWithItsCluster)
     clusters->at(0).underWay.clear();
     strip->refresh(&clusters->at(0));
     EXPECT_TRUE(label->text().isEmpty());
-    strip->tell(u"Refused"_qs);
+    strip->tell(u"Refused"_s);
     window->showCluster(clusters->clusters().back());
     EXPECT_TRUE(label->text().isEmpty());
 }
@@ -197,21 +197,21 @@ TEST_F(Shell, TheSidebarSaysWhatItCounts)
 TEST_F(Shell, AClusterCanBeRenamed)
 {
     openUnpainted(fixtures::gatewayProd());
-    dialogs.textAnswers = {u"east"_qs};
+    dialogs.textAnswers = {u"east"_s};
     find<QAction>("renameAction")->trigger();
-    EXPECT_EQ(find<QListWidget>("clusterList")->item(0)->text(), u"east"_qs);
+    EXPECT_EQ(find<QListWidget>("clusterList")->item(0)->text(), u"east"_s);
     EXPECT_TRUE(test::waitUntil([this] { return window->windowTitle().startsWith(u"east"); }));
 }
 
 TEST_F(Shell, TheGuideOpensAtThePageOfThePaneAndFitsItsPictures)
 {
     openUnpainted(fixtures::gatewayProd());
-    window->showPane(u"upgradePane"_qs);
+    window->showPane(u"upgradePane"_s);
     find<QAction>("guideAction")->trigger();
     auto* pages = find<QListWidget>("guidePages");
     const auto* text = find<QTextBrowser>("guideText");
     EXPECT_TRUE(pages->currentItem()->text().startsWith(u"Upgrade"));
-    EXPECT_EQ(pages->item(1)->text(), u"Getting started"_qs);
+    EXPECT_EQ(pages->item(1)->text(), u"Getting started"_s);
     find<GuideWindow>("guideWindow")->resize(700, 500);
     test::drainEvents();
     qsizetype count = 0;
@@ -224,8 +224,8 @@ TEST_F(Shell, TheGuideOpensAtThePageOfThePaneAndFitsItsPictures)
         }
     }
     EXPECT_GT(count, 0);
-    EXPECT_EQ(QDir(u":/quorate/manual/docs/images"_qs).entryList(QDir::Files),
-              QDir(test::sourcePath(u"docs/images"_qs)).entryList({u"*.png"_qs}));
+    EXPECT_EQ(QDir(u":/quorate/manual/docs/images"_s).entryList(QDir::Files),
+              QDir(test::sourcePath(u"docs/images"_s)).entryList({u"*.png"_s}));
 }
 
 TEST_F(Shell, ARemovedNodeIsNotCountedAsConnected)

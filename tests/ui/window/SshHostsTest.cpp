@@ -304,7 +304,7 @@ TEST_F(SshHosts, AFailedStepShowsItsOutputAsPlainText)
     runs.add(running);
     window->showPane(QStringLiteral("upgradePane"));
     ASSERT_TRUE(press("runStepsFold"));
-    find<TableView>("stepTable")->selectId(u"0001"_qs);
+    find<TableView>("stepTable")->selectId(u"0001"_s);
     EXPECT_EQ(textOf("stepCommandText"), failed.steps[0].command);
 
     runs.update(failed);

@@ -28,50 +28,50 @@ protected:
 
 TEST_F(HelpMenu, SavesASupportBundleOrSaysWhyNot)
 {
-    home.write(u"logs/quorate.log"_qs, "a line\n");
-    dialogs.fileAnswers = {QString(), home.path(u"missing/b.zip"_qs), home.path(u"b.zip"_qs)};
+    home.write(u"logs/quorate.log"_s, "a line\n");
+    dialogs.fileAnswers = {QString(), home.path(u"missing/b.zip"_s), home.path(u"b.zip"_s)};
     for (int answer = 0; answer < 3; ++answer) {
         find<QAction>("supportBundleAction")->trigger();
     }
     ASSERT_TRUE(
         test::waitUntil([this] { return !dialogs.messages.empty() && !dialogs.errors.empty(); }));
     EXPECT_TRUE(dialogs.fileQuestions.front().fileName.endsWith(u".zip"));
-    EXPECT_EQ(dialogs.errors.front().code, u"cannot-write"_qs);
-    EXPECT_TRUE(dialogs.messages.front().text.contains(home.path(u"b.zip"_qs)));
+    EXPECT_EQ(dialogs.errors.front().code, u"cannot-write"_s);
+    EXPECT_TRUE(dialogs.messages.front().text.contains(home.path(u"b.zip"_s)));
     EXPECT_TRUE(dialogs.messages.front().details.contains(u"quorate.log"));
-    EXPECT_TRUE(home.read(u"b.zip"_qs).startsWith("PK"));
+    EXPECT_TRUE(home.read(u"b.zip"_s).startsWith("PK"));
 }
 
 TEST_F(HelpMenu, IsNotNeededForABundleWhenQuorateCannotStart)
 {
     dialogs.chooseAnswers = {-1, 0};
-    dialogs.fileAnswers = {home.path(u"b.zip"_qs)};
+    dialogs.fileAnswers = {home.path(u"b.zip"_s)};
     int ended = 0;
     showStartFailure(dialogs, Error{}, home.path(), window.get(), [&ended] { ++ended; });
     EXPECT_EQ(ended, 1);
     showStartFailure(dialogs, Error{}, home.path(), window.get(), [&ended] { ++ended; });
     ASSERT_TRUE(test::waitUntil([&ended] { return ended == 2; }));
-    EXPECT_TRUE(home.read(u"b.zip"_qs).startsWith("PK"));
+    EXPECT_TRUE(home.read(u"b.zip"_s).startsWith("PK"));
 }
 
 TEST_F(HelpMenu, OpensTheFolderInWhichShownErrorsAreLogged)
 {
-    const log::LogFile file(home.path(), u"quorate"_qs, false);
+    const log::LogFile file(home.path(), u"quorate"_s, false);
     WidgetDialogs real(theme, window.get());
-    real.showError(makeError(ErrorKind::Server, u"in-dialog"_qs, u"It failed"_qs), {});
+    real.showError(makeError(ErrorKind::Server, u"in-dialog"_s, u"It failed"_s), {});
     NoticeBar notice(theme, window.get());
     for (int refresh = 0; refresh < 3; ++refresh) {
-        notice.setError(makeError(ErrorKind::Server, u"in-pane"_qs, u"It failed"_qs));
+        notice.setError(makeError(ErrorKind::Server, u"in-pane"_s, u"It failed"_s));
     }
     QTextBrowser fileManager; // a stand-in: any object with a signal that takes a URL
     QString opened;
     QObject::connect(&fileManager, &QTextBrowser::anchorClicked,
                      [&opened](const QUrl& url) { opened = url.toLocalFile(); });
-    QDesktopServices::setUrlHandler(u"file"_qs, &fileManager, "anchorClicked");
+    QDesktopServices::setUrlHandler(u"file"_s, &fileManager, "anchorClicked");
     find<QAction>("logFolderAction")->trigger();
-    QDesktopServices::unsetUrlHandler(u"file"_qs);
-    EXPECT_EQ(opened, home.path(u"logs"_qs));
-    const QByteArray lines = home.read(u"logs/quorate.log"_qs);
+    QDesktopServices::unsetUrlHandler(u"file"_s);
+    EXPECT_EQ(opened, home.path(u"logs"_s));
+    const QByteArray lines = home.read(u"logs/quorate.log"_s);
     EXPECT_EQ(lines.count("[server, in-dialog]"), 1);
     EXPECT_EQ(lines.count("[server, in-pane]"), 1);
 }
@@ -79,7 +79,7 @@ TEST_F(HelpMenu, OpensTheFolderInWhichShownErrorsAreLogged)
 TEST_F(HelpMenu, AboutShowsTheLogoAndTheSigningKeyAndFoldsErrorsAway)
 {
     const auto shown = [this] {
-        delete window->findChild<QDialog*>(u"aboutDialog"_qs);
+        delete window->findChild<QDialog*>(u"aboutDialog"_s);
         find<QAction>("aboutAction")->trigger();
         test::drainEvents();
         QString text;
@@ -88,11 +88,11 @@ TEST_F(HelpMenu, AboutShowsTheLogoAndTheSigningKeyAndFoldsErrorsAway)
         }
         return text;
     };
-    evidence = service::EvidenceIdentity{.subject = u"CN=ops1"_qs,
-                                         .sha256 = QByteArray::fromHex("0a0b0c")};
+    evidence =
+        service::EvidenceIdentity{.subject = u"CN=ops1"_s, .sha256 = QByteArray::fromHex("0a0b0c")};
     EXPECT_TRUE(shown().contains(u"0A:0B:0C"));
     EXPECT_FALSE(find<QLabel>("aboutLogo")->pixmap().isNull());
-    evidence = service::EvidenceIdentity{.reason = u"dbus-launch failed"_qs};
+    evidence = service::EvidenceIdentity{.reason = u"dbus-launch failed"_s};
     const QString text = shown();
     EXPECT_TRUE(text.contains(u"No key for signing evidence"));
     EXPECT_FALSE(text.contains(u"dbus-launch"));

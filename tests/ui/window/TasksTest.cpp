@@ -34,7 +34,7 @@ protected:
 
 TEST_F(TasksWindow, EveryDescribedTaskHasAButtonOnAVisiblePage)
 {
-    QStringList shown{u"task-reboot"_qs, u"task-shutdown"_qs}; // in the node's menu
+    QStringList shown{u"task-reboot"_s, u"task-shutdown"_s}; // in the node's menu
     const auto collect = [&] {
         test::drainEvents();
         for (const auto* button : window->findChildren<QAbstractButton*>()) {
@@ -55,7 +55,7 @@ TEST_F(TasksWindow, EveryDescribedTaskHasAButtonOnAVisiblePage)
             collect();
         }
     }
-    window->showPane(u"meteringPane"_qs);
+    window->showPane(u"meteringPane"_s);
     QMenu* more = find<QPushButton>("usageMoreButton")->menu();
     Q_EMIT more->aboutToShow();
     for (const QAction* item : more->actions()) {
@@ -63,19 +63,19 @@ TEST_F(TasksWindow, EveryDescribedTaskHasAButtonOnAVisiblePage)
     }
     EXPECT_TRUE(shown.contains(u"task-product-add"));
     for (const systems::Task& task : service::tasksOf(clusters->at(0), upgrades)) {
-        EXPECT_TRUE(!task.hasMethod() || shown.contains(u"task-"_qs + task.id))
+        EXPECT_TRUE(!task.hasMethod() || shown.contains(u"task-"_s + task.id))
             << task.id.toStdString();
     }
 }
 
 TEST_F(TasksWindow, RebootOpensTheProcedureForThatNode)
 {
-    window->nodeActions().setNode(u"mss-2"_qs);
+    window->nodeActions().setNode(u"mss-2"_s);
     find<QAction>("rebootAction")->trigger();
     ASSERT_NE(window->upgradePane().wizard(), nullptr);
     const UpgradeController& choices = window->upgradePane().wizard()->controller();
     EXPECT_EQ(choices.method()->id.value, u"mss-linux-reboot");
-    EXPECT_EQ(choices.chosenNodes(), std::vector{NodeId{u"mss-2"_qs}});
+    EXPECT_EQ(choices.chosenNodes(), std::vector{NodeId{u"mss-2"_s}});
 }
 
 TEST_F(TasksWindow, StepsAndVerdictHoldOnlyForTheCheckedInput)
@@ -92,23 +92,23 @@ tasks: {product-remove: {steps: ["Delete {name}."], proof: gone}}
 )");
     const auto services =
         service::Services::open({.home = hosts.path("home"), .useKeychain = false}).value();
-    const auto definition = services->systems().find(u"demo"_qs).value();
+    const auto definition = services->systems().find(u"demo"_s).value();
     ASSERT_TRUE(services->systems().accept(*definition));
     service::ConnectRequest request;
-    request.file = service::clusterOfHosts(*definition, {.hosts = {u"a"_qs}}).value();
+    request.file = service::clusterOfHosts(*definition, {.hosts = {u"a"_s}}).value();
     const auto connected = test::waitFor(services->clusters().connectCluster(request)).value();
     const TaskDialog dialog(*context, *services->clusters().service(connected.cluster.value()),
                             {definition->tasks.front()}, {}, window.get());
 
     ASSERT_TRUE(noticeAfter("prepareTaskButton", "must not be empty"));
     EXPECT_FALSE(press("verifyTaskButton"));
-    find<QLineEdit>("input-name")->setText(u"members"_qs);
+    find<QLineEdit>("input-name")->setText(u"members"_s);
     ASSERT_TRUE(noticeAfter("prepareTaskButton", "Follow these steps"));
     EXPECT_EQ(find<QLabel>("taskSteps")->text(), u"1. Delete members.");
     ASSERT_TRUE(noticeAfter("verifyTaskButton", "a check failed"));
     QFile::remove(hosts.path("a/members"));
     ASSERT_TRUE(noticeAfter("verifyTaskButton", "done and verified"));
-    find<QLineEdit>("input-name")->setText(u"demo"_qs);
+    find<QLineEdit>("input-name")->setText(u"demo"_s);
     EXPECT_EQ(find<NoticeBar>("taskNotice")->text(), QString());
     EXPECT_FALSE(press("verifyTaskButton"));
 }

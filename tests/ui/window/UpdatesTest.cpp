@@ -19,8 +19,8 @@ protected:
     {
         open(fixtures::runningEtcd());
         fixtures::offerUpdates(clusters->at(0), upgrades);
-        window->links().followLink(u"updates"_qs);
-        ASSERT_TRUE(test::waitUntil([&] { return shows(u"1 host needs a reboot"_qs); }));
+        window->links().followLink(u"updates"_s);
+        ASSERT_TRUE(test::waitUntil([&] { return shows(u"1 host needs a reboot"_s); }));
     }
     bool shows(const QString& text)
     {
@@ -40,14 +40,14 @@ TEST_F(UpdatesWindow, ProposesTheHostsAndRebootsThatAreNeeded)
     ASSERT_TRUE(press("patchHostsButton"));
     ASSERT_TRUE(next() && press("planPackagesFold"));
     ASSERT_TRUE(test::waitUntil([&] { return find<QWidget>("planUpdates")->isVisible(); }));
-    EXPECT_EQ(upgrades.asked.back().nodes, (std::vector{NodeId{u"kv-1"_qs}, NodeId{u"kv-2"_qs}}));
-    EXPECT_EQ(upgrades.asked.back().parameters.at(u"reboot-if-needed"_qs), u"true");
-    EXPECT_TRUE(shows(u"Reboot only the hosts that need it: yes"_qs));
+    EXPECT_EQ(upgrades.asked.back().nodes, (std::vector{NodeId{u"kv-1"_s}, NodeId{u"kv-2"_s}}));
+    EXPECT_EQ(upgrades.asked.back().parameters.at(u"reboot-if-needed"_s), u"true");
+    EXPECT_TRUE(shows(u"Reboot only the hosts that need it: yes"_s));
 }
 
 TEST_F(UpdatesWindow, OverviewLeadsFromAnAvailableVersionToItsUpgrade)
 {
-    const ProcedureId procedure{u"etcd-upgrade-apt"_qs};
+    const ProcedureId procedure{u"etcd-upgrade-apt"_s};
     service::UpdateWatch watch(*clusters, upgrades, runs, clock);
     const ClusterId cluster = clusters->clusters().front();
     watch.note(cluster, upgrades.survey);
@@ -55,18 +55,18 @@ TEST_F(UpdatesWindow, OverviewLeadsFromAnAvailableVersionToItsUpgrade)
     window = std::make_unique<MainWindow>(*context);
     const auto closing = qScopeGuard([this] { window.reset(); });
     window->showCluster(cluster);
-    window->showPane(u"overviewPane"_qs);
+    window->showPane(u"overviewPane"_s);
     window->show();
     ASSERT_TRUE(
-        test::waitUntil([&] { return shows(u"etcd 3.5.16-4 and 3.6.1-1 are available"_qs); }));
-    EXPECT_TRUE(shows(u"1 security update is pending"_qs));
+        test::waitUntil([&] { return shows(u"etcd 3.5.16-4 and 3.6.1-1 are available"_s); }));
+    EXPECT_TRUE(shows(u"1 security update is pending"_s));
     ASSERT_TRUE(press("upgradeAttentionButton"));
-    EXPECT_TRUE(shows(u"etcd 3.5.16-3 → 3.6.1-1"_qs) && shows(u"2 operating system updates"_qs));
+    EXPECT_TRUE(shows(u"etcd 3.5.16-3 → 3.6.1-1"_s) && shows(u"2 operating system updates"_s));
     ASSERT_TRUE(press("install-etcd-upgrade-apt"));
     ASSERT_TRUE(test::waitUntil([&] { return find<QWidget>("planSummary")->isVisible(); }));
     EXPECT_TRUE(runs.started.empty());
     EXPECT_EQ(upgrades.asked.back().procedure, procedure);
-    EXPECT_EQ(upgrades.asked.back().parameters.at(u"version"_qs), u"3.5.16-4");
+    EXPECT_EQ(upgrades.asked.back().parameters.at(u"version"_s), u"3.5.16-4");
 }
 
 TEST_F(UpdatesWindow, WithoutAPackageIndexRefreshIsTheMainButton)
@@ -78,7 +78,7 @@ TEST_F(UpdatesWindow, WithoutAPackageIndexRefreshIsTheMainButton)
     OffersCard card(watching, nullptr);
     card.showCluster(&clusters->at(0), true);
     EXPECT_TRUE(card.hasPrimaryAction());
-    EXPECT_EQ(card.findChild<QWidget*>(u"refreshOffersButton"_qs)->property("kind"), u"primary"_qs);
+    EXPECT_EQ(card.findChild<QWidget*>(u"refreshOffersButton"_s)->property("kind"), u"primary"_s);
 }
 
 TEST_F(UpdatesWindow, TheHostsAreOneStepFromTheUpgradeTab)
@@ -93,7 +93,7 @@ TEST_F(UpdatesWindow, TheHostsAreOneStepFromTheUpgradeTab)
 TEST_F(UpdatesWindow, ABlockedSecurityFixIsNotCalledNoUpdate)
 {
     HostUpdates host = parseHostUpdates(
-        NodeId{u"kv-1"_qs}, u"installed=libssl3 1\nblocked=libssl3 1 2 security"_qs, true);
+        NodeId{u"kv-1"_s}, u"installed=libssl3 1\nblocked=libssl3 1 2 security"_s, true);
     host.indexedAt = clock.now();
     service::UpdateWatch watch(*clusters, upgrades, runs, clock);
     UiContext watching = *context;
@@ -131,20 +131,20 @@ TEST_F(UpdatesWindow, AfterAPauseAClickInTheSamePlaceStartsTheRun)
 
 TEST_F(UpdatesWindow, ChoosingNoHostDoesNotMeanAll)
 {
-    find<TableView>("updateHostTable")->selectId(u"kv-2"_qs);
+    find<TableView>("updateHostTable")->selectId(u"kv-2"_s);
     ASSERT_TRUE(press("patchHostsButton"));
     find<QAbstractButton>("node-kv-2")->click();
     EXPECT_FALSE(find<QWidget>("wizardNextButton")->isEnabled());
     find<QAbstractButton>("node-kv-3")->click();
     ASSERT_TRUE(next());
-    EXPECT_EQ(upgrades.asked.back().nodes, std::vector{NodeId{u"kv-3"_qs}});
+    EXPECT_EQ(upgrades.asked.back().nodes, std::vector{NodeId{u"kv-3"_s}});
 }
 
 TEST_F(UpdatesWindow, RefreshesOnlyOnRequestAndNamesAFailure)
 {
-    upgrades.survey.back().problem = u"No route"_qs;
+    upgrades.survey.back().problem = u"No route"_s;
     ASSERT_TRUE(press("refreshIndexesButton"));
-    EXPECT_TRUE(test::waitUntil([&] { return shows(u"kv-3: No route"_qs); }));
+    EXPECT_TRUE(test::waitUntil([&] { return shows(u"kv-3: No route"_s); }));
     EXPECT_EQ(upgrades.indexRefreshes, 1);
 }
 

@@ -147,7 +147,7 @@ TEST_F(Wizard, TheMaintenanceWindowGoesIntoThePlanUnlessItEndsBeforeItStarts)
 TEST_F(Wizard, UnverifiedChecksAreNamedAndGetNoTick)
 {
     procedure::CheckResult clocks;
-    clocks.title = u"The clocks agree"_qs;
+    clocks.title = u"The clocks agree"_s;
     clocks.outcome = procedure::CheckOutcome::NotVerified;
     upgrades.nextChecks = {clocks, clocks};
     toPlan();
@@ -382,7 +382,7 @@ TEST_F(Wizard, ThePlanOpensAtItsHeadlineIfTheFirstWarningFitsBelow)
     UpgradeWizard* wizard = window->upgradePane().wizard();
     const auto* scroll = wizard->findChild<QScrollArea*>();
     const auto* warning =
-        wizard->findChild<QWidget*>(u"accept-"_qs + controller().warnings().front().id);
+        wizard->findChild<QWidget*>(u"accept-"_s + controller().warnings().front().id);
     const auto spare = [&] {
         return scroll->viewport()->height()
                - warning->mapTo(scroll->widget(), warning->rect().bottomLeft()).y();

@@ -30,29 +30,29 @@ QStringList capturesIn(const QString& text, const QString& pattern)
 
 QStringList commandsIn(const QString& help)
 {
-    return capturesIn(help, uR"(\n  (?!help )([a-z][a-z-]*( [a-z][a-z-]*)?) )"_qs);
+    return capturesIn(help, uR"(\n  (?!help )([a-z][a-z-]*( [a-z][a-z-]*)?) )"_s);
 }
 
 TEST(Help, FitsOneScreenInEveryLanguage)
 {
-    const QString english = helpOf(u"--help"_qs);
+    const QString english = helpOf(u"--help"_s);
     test::Spoken language(test::germanTexts());
     QCoreApplication::installTranslator(&language);
-    const QString german = helpOf(u"--help"_qs);
+    const QString german = helpOf(u"--help"_s);
     EXPECT_NE(german, english);
     for (const QString& help : {english, german}) {
         EXPECT_LE(help.count(u'\n'), 45);
-        EXPECT_EQ(capturesIn(help, u"(.{81,})"_qs), QStringList());
+        EXPECT_EQ(capturesIn(help, u"(.{81,})"_s), QStringList());
     }
 }
 
 TEST(Help, EveryEverydayCommandHasValidExamples)
 {
-    const QStringList names = commandsIn(helpOf(u"--help"_qs));
+    const QStringList names = commandsIn(helpOf(u"--help"_s));
     EXPECT_GE(names.size(), 15);
     for (const QString& name : names) {
         const QStringList examples =
-            capturesIn(helpOf(u"help "_qs + name), uR"(\n  quoratectl (.*))"_qs);
+            capturesIn(helpOf(u"help "_s + name), uR"(\n  quoratectl (.*))"_s);
         EXPECT_FALSE(examples.isEmpty()) << name.toStdString();
         for (const QString& example : examples) {
             const auto parsed = parsedLine(example);
@@ -64,35 +64,35 @@ TEST(Help, EveryEverydayCommandHasValidExamples)
 
 TEST(Help, AllListsEveryCommandButNoAlias)
 {
-    const QString all = helpOf(u"help all"_qs);
+    const QString all = helpOf(u"help all"_s);
     const QStringList listed = commandsIn(all);
     QStringList unlisted;
     for (const CommandSpec& command : commands()) {
         const QString name = preferredName(command);
         const QString words = test::text(command.words);
-        const QString help = helpOf(u"help "_qs + words);
-        EXPECT_EQ(help, helpOf(name + u" --help"_qs));
-        EXPECT_TRUE(help.startsWith(u"quoratectl "_qs + name));
+        const QString help = helpOf(u"help "_s + words);
+        EXPECT_EQ(help, helpOf(name + u" --help"_s));
+        EXPECT_TRUE(help.startsWith(u"quoratectl "_s + name));
         EXPECT_TRUE(name == words || !(all + help).contains(words)) << command.words;
         if (!listed.contains(name)) {
             unlisted.append(name);
         }
     }
-    EXPECT_EQ(unlisted, QStringList({u"services"_qs}));
+    EXPECT_EQ(unlisted, QStringList({u"services"_s}));
     for (const OptionSpec& option : commonOptions()) {
-        EXPECT_TRUE(all.contains(u"\n  %1 "_qs.arg(test::text(option.name)))) << option.name;
+        EXPECT_TRUE(all.contains(u"\n  %1 "_s.arg(test::text(option.name)))) << option.name;
     }
 }
 
 TEST(Help, TakesAGroupAndRejectsATypo)
 {
-    EXPECT_EQ(helpOf(u"help"_qs), helpOf(u"--help"_qs));
-    EXPECT_EQ(helpOf(u"help cert"_qs), helpOf(u"cert --help"_qs));
-    EXPECT_TRUE(helpOf(u"help clusters"_qs).contains(u"clusters remove"));
-    EXPECT_FALSE(parsedLine(u"node drain help"_qs).value().has("--help"));
-    const auto typo = parsedLine(u"help node drian"_qs);
+    EXPECT_EQ(helpOf(u"help"_s), helpOf(u"--help"_s));
+    EXPECT_EQ(helpOf(u"help cert"_s), helpOf(u"cert --help"_s));
+    EXPECT_TRUE(helpOf(u"help clusters"_s).contains(u"clusters remove"));
+    EXPECT_FALSE(parsedLine(u"node drain help"_s).value().has("--help"));
+    const auto typo = parsedLine(u"help node drian"_s);
     ASSERT_FALSE(typo);
-    EXPECT_EQ(typo.error().cure.english(), u"Did you mean quoratectl node drain?"_qs);
+    EXPECT_EQ(typo.error().cure.english(), u"Did you mean quoratectl node drain?"_s);
 }
 
 /// The calls in inline code and code blocks, without what the shell takes for itself.
@@ -100,37 +100,37 @@ QStringList callsIn(QString page)
 {
     QStringList code;
     bool isBlock = false;
-    for (QString& part : page.remove(u"\\\n"_qs).split(u"```"_qs)) {
-        code += isBlock ? part.split(u'\n') : capturesIn(part.replace(u'\n', u' '), u"`(.*?)`"_qs);
+    for (QString& part : page.remove(u"\\\n"_s).split(u"```"_s)) {
+        code += isBlock ? part.split(u'\n') : capturesIn(part.replace(u'\n', u' '), u"`(.*?)`"_s);
         isBlock = !isBlock;
     }
     return capturesIn(
         code.join(u'\n'),
-        uR"((?m)(?:^|[ /(])quoratectl +(?!quorate)([a-z-](?:"[^"\n]*"|'[^'\n]*'|(?!\.( |$)|, )[^\n#|<>);&"'])*))"_qs);
+        uR"((?m)(?:^|[ /(])quoratectl +(?!quorate)([a-z-](?:"[^"\n]*"|'[^'\n]*'|(?!\.( |$)|, )[^\n#|<>);&"'])*))"_s);
 }
 
 /// A call may leave out its arguments, and the value of its last option.
 bool isValidCall(const QString& call)
 {
     if (call.startsWith(u"help")) {
-        return parsedLine(call.section(QRegularExpression(u" [A-Z]"_qs), 0, 0)).has_value();
+        return parsedLine(call.section(QRegularExpression(u" [A-Z]"_s), 0, 0)).has_value();
     }
-    return parsedLine(u"help %1 --help"_qs.arg(call)).has_value();
+    return parsedLine(u"help %1 --help"_s.arg(call)).has_value();
 }
 
 TEST(Manual, AWrongCallIsFound)
 {
     QStringList calls =
         callsIn(u"Use `quoratectl node\ndrian` or `quoratectl plan -o`.\n```sh\n"
-                "$ quoratectl status \\\n--yes\nbin/quoratectl nodes # --no\n```"_qs);
+                "$ quoratectl status \\\n--yes\nbin/quoratectl nodes # --no\n```"_s);
     EXPECT_EQ(calls.removeIf(isValidCall), 2);
-    EXPECT_EQ(calls, QStringList({u"node drian"_qs, u"status --yes"_qs}));
+    EXPECT_EQ(calls, QStringList({u"node drian"_s, u"status --yes"_s}));
 }
 
 TEST(Manual, CallsOnlyCommandsAndOptionsThatExist)
 {
-    QStringList pages{test::sourcePath(u"README.md"_qs)};
-    for (QDirIterator it(test::sourcePath(u"docs"_qs), {u"*.md"_qs}, QDir::Files,
+    QStringList pages{test::sourcePath(u"README.md"_s)};
+    for (QDirIterator it(test::sourcePath(u"docs"_s), {u"*.md"_s}, QDir::Files,
                          QDirIterator::Subdirectories);
          it.hasNext();) {
         pages.append(it.next());
@@ -148,9 +148,9 @@ TEST(Manual, CallsOnlyCommandsAndOptionsThatExist)
 QString printedByBash(const QString& script, const QString& file, const QStringList& more = {})
 {
     const test::ProgramOutcome outcome = test::runProgram(
-        u"bash"_qs,
-        QStringList{u"-uc"_qs, script, test::sourcePath(u"installer/linux/"_qs + file),
-                    test::buildPath(u"bin/quoratectl"_qs)}
+        u"bash"_s,
+        QStringList{u"-uc"_s, script, test::sourcePath(u"installer/linux/"_s + file),
+                    test::buildPath(u"bin/quoratectl"_s)}
             + more,
         Seconds(120));
     EXPECT_EQ(outcome.errors, QByteArray());
@@ -160,7 +160,7 @@ QString printedByBash(const QString& script, const QString& file, const QStringL
 TEST(BashCompletion, OffersCommandsAndTheirOptions)
 {
     const QString script = uR"(source "$0"; COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
-        registered=($(complete -p quoratectl)); "${registered[-2]}" "$1"; echo "${COMPREPLY[*]}")"_qs;
+        registered=($(complete -p quoratectl)); "${registered[-2]}" "$1"; echo "${COMPREPLY[*]}")"_s;
     for (const auto& [line, choices] : {std::pair{"up", "updates upgrade"},
                                         {"serv", "service"},
                                         {"backup t", "test"},
@@ -175,7 +175,7 @@ TEST(BashCompletion, OffersCommandsAndTheirOptions)
                                         {"--cluster = backup sta", "status"},
                                         {"--home ", ""},
                                         {"verify ", ""}}) {
-        EXPECT_EQ(printedByBash(script, u"completion.bash"_qs, test::text(line).split(u' ')),
+        EXPECT_EQ(printedByBash(script, u"completion.bash"_s, test::text(line).split(u' ')),
                   test::text(choices))
             << line;
     }
@@ -184,9 +184,9 @@ TEST(BashCompletion, OffersCommandsAndTheirOptions)
 TEST(BashCompletion, OffersProceduresAndSystems)
 {
     const test::TempDir home;
-    home.write(u"systems/etcd-mine/system.yaml"_qs, "");
+    home.write(u"systems/etcd-mine/system.yaml"_s, "");
     const QString script = uR"(source "$0"; COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
-        _quoratectl "$1"; echo "${COMPREPLY[*]}")"_qs;
+        _quoratectl "$1"; echo "${COMPREPLY[*]}")"_s;
     for (const auto& [line, choices] : {std::pair{"plan --procedure galera-rest", "galera-restart"},
                                         {"plan --procedure = service-st", "service-start"},
                                         {"connect --system et", "etcd etcd-mine"},
@@ -194,15 +194,15 @@ TEST(BashCompletion, OffersProceduresAndSystems)
                                         {"system test et", "etcd etcd-mine"},
                                         {"system test etcd et", ""}}) {
         const QStringList words =
-            QStringList{u"--home"_qs, home.path()} + test::text(line).split(u' ');
-        EXPECT_EQ(printedByBash(script, u"completion.bash"_qs, words), test::text(choices)) << line;
+            QStringList{u"--home"_s, home.path()} + test::text(line).split(u' ');
+        EXPECT_EQ(printedByBash(script, u"completion.bash"_s, words), test::text(choices)) << line;
     }
 }
 
 TEST(ManPage, HasEveryCommandAndTheGlobalOptions)
 {
-    const QString page = printedByBash(uR"("$0" "$1" 1.0 quorate | gzip -d)"_qs, u"man-page.sh"_qs);
-    EXPECT_EQ(capturesIn(page, uR"(\n\.SS (.*))"_qs), commandsIn(helpOf(u"help all"_qs)));
+    const QString page = printedByBash(uR"("$0" "$1" 1.0 quorate | gzip -d)"_s, u"man-page.sh"_s);
+    EXPECT_EQ(capturesIn(page, uR"(\n\.SS (.*))"_s), commandsIn(helpOf(u"help all"_s)));
     EXPECT_TRUE(page.contains(uR"(\-\-home DIR)"));
 }
 

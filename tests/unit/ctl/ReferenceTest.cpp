@@ -19,8 +19,8 @@ using TableRows = QList<QStringList>;
 
 QString prose(const Text& text)
 {
-    static const QRegularExpression markup(uR"(([\\*<\[]|\b_|_\b))"_qs);
-    return text.english().simplified().replace(markup, uR"(\\1)"_qs);
+    static const QRegularExpression markup(uR"(([\\*<\[]|\b_|_\b))"_s);
+    return text.english().simplified().replace(markup, uR"(\\1)"_s);
 }
 
 /// Empty if the value is.
@@ -42,10 +42,10 @@ QString tableOf(const char* head, const TableRows& rows)
 {
     QString lines;
     for (QStringList row : rows) {
-        lines += u"| %1 |\n"_qs.arg(row.replaceInStrings(u"|", u"\\|").join(u" | "));
+        lines += u"| %1 |\n"_s.arg(row.replaceInStrings(u"|", u"\\|").join(u" | "));
     }
-    const QString rule = u" --- |"_qs.repeated(test::text(head).count(u'|') + 1);
-    return rows.isEmpty() ? QString() : u"\n| %1 |\n|%2\n%3"_qs.arg(test::text(head), rule, lines);
+    const QString rule = u" --- |"_s.repeated(test::text(head).count(u'|') + 1);
+    return rows.isEmpty() ? QString() : u"\n| %1 |\n|%2\n%3"_s.arg(test::text(head), rule, lines);
 }
 
 QString optionTable(const std::vector<OptionSpec>& options)
@@ -67,16 +67,16 @@ QString commandsPage()
     for (const CommandSpec& command : sorted) {
         const QString name = preferredName(command);
         index.push_back(
-            {u"[%1](#%2)"_qs.arg(name, QString(name).replace(u' ', u'-')), prose(command.help)});
-        sections += u"\n## %1\n\n`quoratectl %2`\n\n%3.\n"_qs.arg(name, synopsis(command),
-                                                                  prose(command.help))
+            {u"[%1](#%2)"_s.arg(name, QString(name).replace(u' ', u'-')), prose(command.help)});
+        sections += u"\n## %1\n\n`quoratectl %2`\n\n%3.\n"_s.arg(name, synopsis(command),
+                                                                 prose(command.help))
                     + optionTable(command.options)
                     + optionally("\n```sh\n%1\n```\n", examplesOf(command).join(u'\n'));
     }
     return u"# Reference: commands\n\nThis page is generated from the help of `quoratectl`. Every "
            u"command accepts the "
-           "[global options](#global-options).\nFor exit codes and JSON, see [Command line](../guide/command-line.md).\n"_qs
-           + tableOf("Command | Purpose", index) + u"\n## Global options\n"_qs
+           "[global options](#global-options).\nFor exit codes and JSON, see [Command line](../guide/command-line.md).\n"_s
+           + tableOf("Command | Purpose", index) + u"\n## Global options\n"_s
            + optionTable(commonOptions()) + sections;
 }
 
@@ -99,15 +99,15 @@ QString taskSection(const std::vector<systems::Task>& tasks)
             << task.procedure.toStdString();
         for (qsizetype at = 0; at < task.steps.size(); ++at) {
             if (at == 0) {
-                guides += u"\n### %1\n\n"_qs.arg(prose(task.title))
+                guides += u"\n### %1\n\n"_s.arg(prose(task.title))
                           + optionally("**Warning:** %1\n\n", prose(task.warning));
             }
-            guides += u"%1. %2\n"_qs.arg(at + 1).arg(prose(task.steps[at]));
+            guides += u"%1. %2\n"_s.arg(at + 1).arg(prose(task.steps[at]));
         }
     }
     return u"\n## Tasks\n\nQuorate does an automatic task after you confirm it. In a guided task, "
            u"you do some or all of the work, "
-           "and Quorate verifies what it can.\n"_qs
+           "and Quorate verifies what it can.\n"_s
            + tableOf("Task | Support | Command", offered)
            + tableOf("Not done by Quorate | Advice", elsewhere) + guides;
 }
@@ -116,13 +116,13 @@ QString settingSection(const Definition& definition)
 {
     TableRows rows;
     for (const systems::Setting& each : definition.settings) {
-        const QString secret = each.isOptional ? u"optional secret"_qs : u"secret"_qs;
+        const QString secret = each.isOptional ? u"optional secret"_s : u"secret"_s;
         rows.push_back({asCode(each.id), prose(each.title),
                         each.isSecret     ? secret
-                        : each.isRequired ? u"required"_qs
+                        : each.isRequired ? u"required"_s
                                           : asCode(each.defaultValue)});
     }
-    return u"\n## Settings\n\nGive a setting with `--setting ID=VALUE`, and a secret with `--secret ID=FILE`.\n"_qs
+    return u"\n## Settings\n\nGive a setting with `--setting ID=VALUE`, and a secret with `--secret ID=FILE`.\n"_s
            + tableOf("ID | Meaning | Default", rows);
 }
 
@@ -161,9 +161,9 @@ QString checkSection(const Definition& definition, const std::vector<Procedure>&
                           listOf({optionally("before `%1`", check.before.join(u"`, `")),
                                   optionally("after `%1`", check.after.join(u"`, `"))},
                                  "; ")
-                              .replace(u"`any`"_qs, u"any action"_qs)});
+                              .replace(u"`any`"_s, u"any action"_s)});
     }
-    return u"\n## Checks\n\nEach procedure lists the cluster checks that it uses.\n"_qs
+    return u"\n## Checks\n\nEach procedure lists the cluster checks that it uses.\n"_s
            + tableOf("Cluster check | What it checks | Severity", ofCluster)
            + optionally("\nThese checks apply to each node, depending on what is done to it.\n%1",
                         tableOf("Node check | What it checks | Severity | When", ofHost));
@@ -195,20 +195,20 @@ QString stepLine(const procedure::StepTemplate& step)
         "; ");
     const QString line = prose(step.title) + optionally(" (%1)", notes);
     return manual == nullptr ? line
-                             : u"**Manual:** %1. %2"_qs.arg(line, prose(manual->instructions));
+                             : u"**Manual:** %1. %2"_s.arg(line, prose(manual->instructions));
 }
 
 QString chosenNodes(const procedure::NodeChoice& nodes)
 {
     using enum procedure::NodeChoice::Which;
     const std::map<procedure::NodeChoice::Which, QString> names{
-        {Chosen, u"each node"_qs},
-        {All, u"each node"_qs},
-        {First, u"the first node"_qs},
-        {Others, u"the other nodes"_qs},
-        {Leader, u"the leader"_qs},
-        {Followers, u"the followers"_qs},
-        {Named, u"the node given as "_qs + asCode(nodes.named)}};
+        {Chosen, u"each node"_s},
+        {All, u"each node"_s},
+        {First, u"the first node"_s},
+        {Others, u"the other nodes"_s},
+        {Leader, u"the leader"_s},
+        {Followers, u"the followers"_s},
+        {Named, u"the node given as "_s + asCode(nodes.named)}};
     return names.at(nodes.which) + optionally(" of the kind `%1`", nodes.kinds.join(u"` or `"))
            + optionally(" with the role `%1`", nodes.role)
            + optionally(" reporting `%1`", nodes.fact) + optionally(" except `%1`", nodes.except);
@@ -218,12 +218,12 @@ QString blockTitle(const Block& block)
 {
     using enum procedure::BlockKind;
     switch (block.kind) {
-    case EachNode: return u"On %1, one at a time"_qs.arg(chosenNodes(block.nodes));
-    case OnOneNode: return u"On one node"_qs;
-    case Repeat: return u"Up to %1 times"_qs.arg(block.timesMax);
-    case OnNodes: return u"On "_qs + chosenNodes(block.nodes);
-    case Outage: return u"During the outage"_qs;
-    case Spread: return u"On one node, from which the product upgrades the others"_qs;
+    case EachNode: return u"On %1, one at a time"_s.arg(chosenNodes(block.nodes));
+    case OnOneNode: return u"On one node"_s;
+    case Repeat: return u"Up to %1 times"_s.arg(block.timesMax);
+    case OnNodes: return u"On "_s + chosenNodes(block.nodes);
+    case Outage: return u"During the outage"_s;
+    case Spread: return u"On one node, from which the product upgrades the others"_s;
     case Once: break;
     }
     return {};
@@ -233,11 +233,11 @@ QString blockLines(const Block& block, QString indent)
 {
     QString lines;
     if (const QString title = blockTitle(block); !title.isEmpty()) {
-        lines = u"%1- %2:\n"_qs.arg(indent, title);
+        lines = u"%1- %2:\n"_s.arg(indent, title);
         indent += u"  ";
     }
     for (const procedure::StepTemplate& step : block.steps) {
-        lines += u"%1- %2\n"_qs.arg(indent, stepLine(step));
+        lines += u"%1- %2\n"_s.arg(indent, stepLine(step));
     }
     for (const Block& inner : block.blocks) {
         lines += blockLines(inner, indent);
@@ -265,8 +265,8 @@ QString procedureSection(const Procedure& each)
     for (const procedure::ParameterSpec& one : each.parameters) {
         parameters.push_back({asCode(one.id), prose(one.title), asCode(one.defaultValue)});
     }
-    return u"\n### %1\n\n%2.%3\n\n"_qs.arg(each.id.value, prose(each.title),
-                                           optionally(" %1", prose(each.userImpact)))
+    return u"\n### %1\n\n%2.%3\n\n"_s.arg(each.id.value, prose(each.title),
+                                          optionally(" %1", prose(each.userImpact)))
            + optionally("- **Source:** %1\n",
                         prose(listOf({each.sourceDocument, each.sourceSection}, ": ")))
            + optionally("- **Requires:** %1\n", prose(each.requirements.reason))
@@ -274,7 +274,7 @@ QString procedureSection(const Procedure& each)
            + optionally("- **Going back:** %1\n", prose(each.undo))
            + optionally("- **After the point of no return:** %1\n", prose(each.noReturn.text))
            + tableOf("From version | To version | Note", paths)
-           + tableOf("Parameter | Meaning | Default", parameters) + u"\nThe steps, in order:\n\n"_qs
+           + tableOf("Parameter | Meaning | Default", parameters) + u"\nThe steps, in order:\n\n"_s
            + blockLines({.steps = {}, .blocks = each.blocks}, {});
 }
 
@@ -295,21 +295,21 @@ QString systemPage(const Definition& definition)
            u"[checks](#checks) and "
            "[procedures](#procedures) of the system `%2`.\nIt is generated from the definition; "
            "Quorate fills in any names in braces. "
-           "Read [the system's page](../systems/%2.md) first.\n"_qs.arg(definition.title,
-                                                                        definition.id)
+           "Read [the system's page](../systems/%2.md) first.\n"_s.arg(definition.title,
+                                                                       definition.id)
            + test::text(definition.isTestedOnStandIns
                             ? "\n**This definition has been tested only against stand-ins, never "
                               "against the product.**\n"
                             : "")
            + taskSection(systems::tasksOf(definition, procedures)) + settingSection(definition)
            + checkSection(definition, procedures)
-           + u"\n## Procedures\n\nChoose a procedure with `--procedure ID`, and set its parameters with `--param NAME=VALUE`.\n"_qs
+           + u"\n## Procedures\n\nChoose a procedure with `--procedure ID`, and set its parameters with `--param NAME=VALUE`.\n"_s
            + tableOf("ID | Purpose", index) + sections;
 }
 
 void expectCurrentPage(const QString& name, const QString& wanted)
 {
-    const QString path = test::sourcePath(u"docs/reference/%1.md"_qs.arg(name));
+    const QString path = test::sourcePath(u"docs/reference/%1.md"_s.arg(name));
     if (qEnvironmentVariableIntValue("QUORATE_REWRITE") == 1 && test::textOfFile(path) != wanted) {
         ASSERT_TRUE(savePlainFile(path, wanted.toUtf8()));
     }
@@ -317,11 +317,11 @@ void expectCurrentPage(const QString& name, const QString& wanted)
         << path.toStdString() << " is out of date: run this test with QUORATE_REWRITE=1";
 }
 
-TEST(Reference, OfTheCommandsIsCurrent) { expectCurrentPage(u"commands"_qs, commandsPage()); }
+TEST(Reference, OfTheCommandsIsCurrent) { expectCurrentPage(u"commands"_s, commandsPage()); }
 
 TEST(Reference, OfEachSystemIsCurrent)
 {
-    const auto folders = systems::definitionFolders(u":/none"_qs);
+    const auto folders = systems::definitionFolders(u":/none"_s);
     ASSERT_FALSE(folders.empty());
     for (const auto& [id, folder] : folders) {
         expectCurrentPage(id, systemPage(*systems::readDefinition(folder).value()));

@@ -40,7 +40,7 @@ protected:
         return site.failure.value_or(Error{}).message.english();
     }
 
-    test::TestAuthority authority{u"Private CA"_qs};
+    test::TestAuthority authority{u"Private CA"_s};
     test::Identity identity = authority.issue({.fromDays = -363, .toDays = 2});
 };
 
@@ -53,9 +53,9 @@ TEST_F(FoundCertificates, LeaveTheKeyOnTheHost)
     const auto found = sites();
     ASSERT_EQ(found.size(), 2U);
     EXPECT_EQ(found[0].known, pem);
-    EXPECT_EQ(found[0].place.endpoint, path("a/tls.pem") + u" on a"_qs);
-    EXPECT_EQ(found[0].place.role.english(), u"server, peer"_qs);
-    EXPECT_EQ(failureOf(found[1]), u"The file is damaged or contains no PEM certificate"_qs);
+    EXPECT_EQ(found[0].place.endpoint, path("a/tls.pem") + u" on a"_s);
+    EXPECT_EQ(found[0].place.role.english(), u"server, peer"_s);
+    EXPECT_EQ(failureOf(found[1]), u"The file is damaged or contains no PEM certificate"_s);
 }
 
 TEST_F(FoundCertificates, OfPrivateIssuersAreJudgedByExpiryAlone)
@@ -82,19 +82,19 @@ TEST_F(FoundCertificates, ThatCannotBeReadDoNotHideTheOthers)
     write("b/refusal", "ssh: connect to host b port 22: Connection refused\n");
     const auto found = sites();
     ASSERT_EQ(found.size(), 3U);
-    EXPECT_EQ(failureOf(found[0]), u"The file is missing or not readable"_qs);
+    EXPECT_EQ(failureOf(found[0]), u"The file is missing or not readable"_s);
     EXPECT_EQ(found[1].known, identity.certificate.toPem());
-    EXPECT_EQ(found[2].place.endpoint, u"certificates on b"_qs);
+    EXPECT_EQ(found[2].place.endpoint, u"certificates on b"_s);
     EXPECT_FALSE(found[2].place.unlisted.isEmpty());
 }
 
 TEST_F(FoundCertificates, IncludeEachOwnAuthorityButNotAWholeTrustStore)
 {
-    const test::TestAuthority next(u"Next CA"_qs);
+    const test::TestAuthority next(u"Next CA"_s);
     write("a/tls.pem", authority.certificate().toPem() + next.certificate().toPem());
     QByteArray store;
     for (int number = 0; number < 10; ++number) {
-        store += test::TestAuthority(u"Public CA %1"_qs.arg(number)).certificate().toPem();
+        store += test::TestAuthority(u"Public CA %1"_s.arg(number)).certificate().toPem();
     }
     write("b/tls.pem", store + authority.certificate().toPem());
     const test::FakeServer server(identity);
@@ -103,7 +103,7 @@ TEST_F(FoundCertificates, IncludeEachOwnAuthorityButNotAWholeTrustStore)
     for (const CertificateSite& site : sites()) {
         names.append(certificate::readBundle(site.known).certificates.at(0).name);
     }
-    EXPECT_EQ(names.join(u','), u"Private CA,Next CA,Private CA,node-1"_qs);
+    EXPECT_EQ(names.join(u','), u"Private CA,Next CA,Private CA,node-1"_s);
 }
 
 TEST_F(FoundCertificates, ShowAFileThatIsNewerThanWhatIsServed)
@@ -146,17 +146,17 @@ TEST_F(FoundCertificates, AreStagedPrivatelyWithTheHostsOwnKeyAndForARollback)
         const test::Identity made = authority.issue({.hosts = {host}});
         return QByteArray(made.certificate.toPem() + test::pkcs8Pem(made.key));
     };
-    const QByteArray old = pairFor(u"a"_qs);
-    const QByteArray next = pairFor(u"a"_qs);
+    const QByteArray old = pairFor(u"a"_s);
+    const QByteArray next = pairFor(u"a"_s);
     write("a/tls.pem", old);
-    write("b/tls.pem", pairFor(u"b"_qs));
+    write("b/tls.pem", pairFor(u"b"_s));
     const auto platform = open(kWithCertificates);
     CertificateFiles& files = *platform->offered<CertificateFiles>().value();
     const auto candidate =
-        certificate::readBundle(pairFor(u"b"_qs) + next + authority.certificate().toPem());
+        certificate::readBundle(pairFor(u"b"_s) + next + authority.certificate().toPem());
     const certificate::RolloutRequest request{.now = SystemClock().now()};
     const auto rollout = planRollout(test::waitFor(files.readFiles()).value(), candidate, request);
-    ASSERT_TRUE(test::waitFor(files.stageFiles(u"1"_qs, rollout, candidate)));
+    ASSERT_TRUE(test::waitFor(files.stageFiles(u"1"_s, rollout, candidate)));
     EXPECT_EQ(read("a/quorate/certificates/1/pair-1/chain.pem")
                   .append(read("a/quorate/certificates/1/pair-1/key.pem")),
               next);
@@ -168,15 +168,15 @@ TEST_F(FoundCertificates, AreStagedPrivatelyWithTheHostsOwnKeyAndForARollback)
     write("a/quorate/certificates/1/pair-1/old-key", old);
     write("a/tls.pem", next);
     const auto back = planRollback(test::waitFor(files.readFiles()).value(), request).value();
-    ASSERT_TRUE(test::waitFor(files.stageFiles(u"1_2"_qs, back, {})));
-    ASSERT_TRUE(test::waitFor(files.tidyFiles(u"1_2"_qs, true)));
+    ASSERT_TRUE(test::waitFor(files.stageFiles(u"1_2"_s, back, {})));
+    ASSERT_TRUE(test::waitFor(files.tidyFiles(u"1_2"_s, true)));
     EXPECT_EQ(read("a/quorate/certificates/1_2/pair-1/chain.pem")
                   .append(read("a/quorate/certificates/1_2/pair-1/key.pem")),
               old);
     EXPECT_EQ(read("a/quorate/certificates/1/pair-1/old-key"), old);
     EXPECT_FALSE(QFile::exists(path("a/quorate/certificates/1/pair-1/key.pem")));
     EXPECT_FALSE(QFile::exists(path("b/quorate/certificates/1")));
-    ASSERT_TRUE(test::waitFor(files.tidyFiles(u"1_2"_qs, false)));
+    ASSERT_TRUE(test::waitFor(files.tidyFiles(u"1_2"_s, false)));
     EXPECT_FALSE(QFile::exists(path("a/quorate/certificates/1_2")));
 }
 

@@ -14,7 +14,7 @@ actions:
   take-backup: {backup: data, run: 'cp "$HOST/data" "$backup"'}
   verify-fallback-port: {check: 'true'}
 )"),
-                    {{u"rescue"_qs, port}});
+                    {{u"rescue"_s, port}});
     }
 
     void stopServer(const char* file) { write(file, "ssh: connect to host a: Connection refused"); }
@@ -40,7 +40,7 @@ TEST_F(HeldHosts, RunJobsAndDownloadBackupsAfterTheServerHasStopped)
 TEST_F(HeldHosts, KeepTheConnectionWhileACommandIsOverdue)
 {
     ssh::Prompts none({}, nullptr);
-    ssh::Shell shell({.host = u"a"_qs, .isHeld = true}, {}, none, clock, nullptr);
+    ssh::Shell shell({.host = u"a"_s, .isHeld = true}, {}, none, clock, nullptr);
     const auto slow =
         shell.run(R"(until [ -e "$HOST/go" ]; do sleep 0.02; done; echo late)", Millis(1));
     EXPECT_EQ(test::waitFor(slow).error().kind, ErrorKind::Timeout);
@@ -57,10 +57,10 @@ TEST_F(HeldHosts, KeepTheConnectionWhileACommandIsOverdue)
 TEST_F(HeldHosts, UseTheSecondServerOrSayWhatToDo)
 {
     stopServer("a/refusal");
-    EXPECT_TRUE(test::waitFor(openHeld(u"2222"_qs)->observe(a, {})));
+    EXPECT_TRUE(test::waitFor(openHeld(u"2222"_s)->observe(a, {})));
     stopServer("a/second-refusal");
-    EXPECT_EQ(test::waitFor(openHeld(u"2222"_qs)->observe(a, {})).error().cure,
-              u"Use the console"_qs);
+    EXPECT_EQ(test::waitFor(openHeld(u"2222"_s)->observe(a, {})).error().cure,
+              u"Use the console"_s);
 }
 
 TEST_F(HeldHosts, VerifyTheSecondServerWithOneNewLogin)
@@ -71,11 +71,11 @@ TEST_F(HeldHosts, VerifyTheSecondServerWithOneNewLogin)
             platform->capabilities().definition->actions.at(systems::kVerifyFallbackPort);
         return carryOut(*platform, gate).state == OperationStatus::State::Succeeded;
     };
-    EXPECT_TRUE(verified(u"2222"_qs));
+    EXPECT_TRUE(verified(u"2222"_s));
     EXPECT_FALSE(verified({}));
-    EXPECT_FALSE(verified(u"22"_qs));
+    EXPECT_FALSE(verified(u"22"_s));
     stopServer("a/second-refusal");
-    EXPECT_FALSE(verified(u"2222"_qs));
+    EXPECT_FALSE(verified(u"2222"_s));
     EXPECT_EQ(read("a/logins").count('\n'), 2);
 }
 

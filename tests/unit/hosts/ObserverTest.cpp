@@ -12,7 +12,7 @@ protected:
     {
         LocalHosts::SetUp();
         clock->set(SystemClock().now()); // the server's certificate is new
-        QFile file(u"/proc/sys/kernel/random/boot_id"_qs);
+        QFile file(u"/proc/sys/kernel/random/boot_id"_s);
         if (!file.open(QIODevice::ReadOnly)) {
             GTEST_SKIP() << "this system has no boot ID";
         }
@@ -52,7 +52,7 @@ protected:
         return open("format: 1\nid: x\ntitle: X\nrules: [{majority: voters}]\nobserve: kubernetes\n"
                     "settings: [{id: kubeconfig, title: Kubeconfig, default: ''}]\nactions: "
                     "{reboot: {run: 'touch \"$HOST/ran\"'}}\n",
-                    {{u"kubeconfig"_qs, path("config")}});
+                    {{u"kubeconfig"_s, path("config")}});
     }
 
     /// "ready", the reason why not, or the code of the error.
@@ -60,12 +60,12 @@ protected:
     {
         const auto seen = test::waitFor(platform.observe(node, {}));
         return (!seen                                  ? seen.error().code
-                : seen->self.state == NodeState::Ready ? u"ready"_qs
+                : seen->self.state == NodeState::Ready ? u"ready"_s
                                                        : seen->self.conditions.at(0).text.english())
             .toStdString();
     }
 
-    test::TestAuthority authority{u"Cluster CA"_qs};
+    test::TestAuthority authority{u"Cluster CA"_s};
     test::FakeServer server{authority.issue()};
     QByteArray bootId;
     QByteArray kubeletReady = "True";
@@ -116,16 +116,16 @@ TEST_F(ObservedHosts, CanBeJudgedByAPollWhileSshIsSwitchedOff)
         "actions: {joined: {check: {request: {poll: true, expect: "
         "'.answers.kubernetes.nodes[0].ready'}}}}",
         "{ready: .kubernetes.ready, instance: .kubernetes.instance, facts: {pinged: .a.ok}}",
-        "a: {request: {url: '" + server.url(u"/ping"_qs).toEncoded() + "'}}");
-    const auto platform = open(yaml, {{u"kubeconfig"_qs, path("config")}});
+        "a: {request: {url: '" + server.url(u"/ping"_s).toEncoded() + "'}}");
+    const auto platform = open(yaml, {{u"kubeconfig"_s, path("config")}});
     const auto seen = test::waitFor(platform->observe(a, {}));
     ASSERT_TRUE(seen) << describe(seen.error()).english().toStdString();
     EXPECT_EQ(seen->self.state, NodeState::Ready);
     EXPECT_EQ(seen->self.bootId.toUtf8(), bootId);
-    EXPECT_EQ(seen->self.facts, (Variables{{u"pinged"_qs, u"false"_qs}}));
+    EXPECT_EQ(seen->self.facts, (Variables{{u"pinged"_s, u"false"_s}}));
     EXPECT_FALSE(platform->capabilities().lease);
     EXPECT_EQ(
-        carryOut(*platform, platform->capabilities().definition->actions.at(u"joined"_qs)).state,
+        carryOut(*platform, platform->capabilities().definition->actions.at(u"joined"_s)).state,
         OperationStatus::State::Succeeded);
 }
 

@@ -32,13 +32,13 @@ TEST_F(HostPanes, CountWhereAServiceRuns)
     const auto inventory = test::waitFor(
         askOffered<Workloads>(*platform, [](Workloads& of) { return of.inventory({}); }));
     ASSERT_TRUE(inventory);
-    const Workload shop{.kind = u"service"_qs,
-                        .name = u"shop"_qs,
+    const Workload shop{.kind = u"service"_s,
+                        .name = u"shop"_s,
                         .wanted = 2,
                         .ready = 1,
                         .updated = 1,
                         .restarts = -1,
-                        .nodes = {u"b"_qs}};
+                        .nodes = {u"b"_s}};
     EXPECT_EQ(inventory->workloads, std::vector{shop});
 }
 
@@ -50,7 +50,7 @@ TEST_F(HostPanes, ExpectAServiceOnlyWhereItIsListedAndShowItsVersion)
         askOffered<Workloads>(*platform, [](Workloads& of) { return of.inventory({}); }));
     ASSERT_TRUE(inventory);
     EXPECT_EQ(inventory->workloads.at(0).wanted, 1);
-    EXPECT_EQ(inventory->workloads.at(0).images, QStringList{u"7.0"_qs});
+    EXPECT_EQ(inventory->workloads.at(0).images, QStringList{u"7.0"_s});
 }
 
 TEST_F(HostPanes, AddUpRestartsAndShowTheLatestStart)
@@ -62,7 +62,7 @@ TEST_F(HostPanes, AddUpRestartsAndShowTheLatestStart)
     const Workload shop =
         test::waitFor((*platform->offered<Workloads>())->inventory({})).value().workloads.at(0);
     EXPECT_EQ(shop.restarts, 3);
-    EXPECT_EQ(shop.since, fromIso(u"2027-02-01T10:00:00Z"_qs).value());
+    EXPECT_EQ(shop.since, fromIso(u"2027-02-01T10:00:00Z"_s).value());
 }
 
 TEST_F(HostPanes, ShowOnlyTheFiguresThatAreKnownNow)
@@ -71,12 +71,12 @@ TEST_F(HostPanes, ShowOnlyTheFiguresThatAreKnownNow)
         {}, R"({ready: false, figures: [{title: "Size", value: "2000", of: 2e9, unit: "bytes"}, )"
             R"({title: "Lag", value: {a: "NULL", b: 0.25}[$node], unit: "seconds"}]})"));
     ClusterSnapshot snapshot;
-    for (const NodeId& node : {NodeId{u"a"_qs}, NodeId{u"b"_qs}}) {
+    for (const NodeId& node : {NodeId{u"a"_s}, NodeId{u"b"_s}}) {
         snapshot.nodes.push_back(
             {.id = node, .last = test::waitFor(platform->observe(node, {})).value()});
     }
-    EXPECT_EQ(figureLines(snapshot).at(0).values.english(), u"2 kB of 2.0 GB on each node"_qs);
-    EXPECT_EQ(figureLines(snapshot).at(1).values.english(), u"0.25 s on b"_qs);
+    EXPECT_EQ(figureLines(snapshot).at(0).values.english(), u"2 kB of 2.0 GB on each node"_s);
+    EXPECT_EQ(figureLines(snapshot).at(1).values.english(), u"0.25 s on b"_s);
     snapshot.nodes.back().error = cancelledError();
     EXPECT_EQ(figureLines(snapshot).size(), 1U);
 }
@@ -95,22 +95,22 @@ licences:
     Metering& lists = **platform->offered<Metering>();
     const auto failed = test::waitFor(lists.newsSince({}, {}));
     ASSERT_FALSE(failed) << "a failed command is not an empty list";
-    EXPECT_EQ(failed.error().code, u"list-failed"_qs);
+    EXPECT_EQ(failed.error().code, u"list-failed"_s);
 
     write("b/users", "[1, 2]");
     const metering::Reading sample = test::waitFor(lists.newsSince({}, {})).value().reading;
-    EXPECT_EQ(sample.pools, (std::vector<metering::PoolSize>{{u"VPN"_qs, 0, 7}}));
+    EXPECT_EQ(sample.pools, (std::vector<metering::PoolSize>{{u"VPN"_s, 0, 7}}));
     const metering::Sessions& twins = sample.sessions.begin()->second;
     EXPECT_NE(twins.at(0).origin.tag, twins.at(1).origin.tag);
     EXPECT_EQ(test::waitFor(lists.poolsNow({})).value(),
-              (std::vector<PoolLevel>{{u"VPN"_qs, 7, 2}}));
+              (std::vector<PoolLevel>{{u"VPN"_s, 7, 2}}));
 }
 
 TEST(LogText, PutsTheMessageOfAJsonEntryFirstAndLeavesOtherLinesAlone)
 {
     const auto shown = [](const char* text) {
-        return product::readableLine({{}, u"a"_qs, QString::fromUtf8(text)})
-            .section(u"  "_qs, 2)
+        return product::readableLine({{}, u"a"_s, QString::fromUtf8(text)})
+            .section(u"  "_s, 2)
             .toStdString();
     };
     EXPECT_EQ(shown(R"(a etcd[7]: {"level":"warn","ts":"2027","caller":"x.go:1","msg":"lost peer",)"
@@ -135,8 +135,8 @@ TEST_F(HostPanes, MergeEqualLicencesAndNameTheNodeThatCannotBeRead)
     write("a/expiry", "2030-01-31");
     write("b/expiry", "2030-01-31");
     const product::Licence licence = listed().licences.at(0);
-    EXPECT_EQ(licence.nodes, (QStringList{u"a"_qs, u"b"_qs}));
-    const TimePoint end = fromIso(u"2030-01-31T00:00:00Z"_qs).value();
+    EXPECT_EQ(licence.nodes, (QStringList{u"a"_s, u"b"_s}));
+    const TimePoint end = fromIso(u"2030-01-31T00:00:00Z"_s).value();
     EXPECT_EQ(stateOf(licence, end - product::kLicenceWarning - Seconds(1)),
               product::LicenceState::Valid);
     EXPECT_EQ(stateOf(licence, end - Seconds(1)), product::LicenceState::ExpiresSoon);
@@ -145,8 +145,7 @@ TEST_F(HostPanes, MergeEqualLicencesAndNameTheNodeThatCannotBeRead)
     write("b/expiry", "soon");
     const product::LicenceList partial = listed();
     EXPECT_EQ(partial.licences.size(), 1U);
-    EXPECT_TRUE(
-        partial.problems.value(0).english().startsWith(u"Cannot read the licences on b"_qs));
+    EXPECT_TRUE(partial.problems.value(0).english().startsWith(u"Cannot read the licences on b"_s));
 }
 
 TEST_F(HostPanes, MergeLogsByTimeAndKeepTheEndOfALongOne)
@@ -165,20 +164,19 @@ TEST_F(HostPanes, MergeLogsByTimeAndKeepTheEndOfALongOne)
         }));
     };
     const TimePoint start(Seconds(1'700'000'000));
-    const std::vector<product::LogLine> expected{
-        {start + Millis(1250), u"b"_qs, u"first"_qs},
-        {start + Millis(2500), u"a"_qs, u"last 90 s"_qs},
-        {start + Millis(2500), u"a"_qs, u"  continued"_qs}};
-    EXPECT_EQ(logOf(u"shop"_qs), expected);
+    const std::vector<product::LogLine> expected{{start + Millis(1250), u"b"_s, u"first"_s},
+                                                 {start + Millis(2500), u"a"_s, u"last 90 s"_s},
+                                                 {start + Millis(2500), u"a"_s, u"  continued"_s}};
+    EXPECT_EQ(logOf(u"shop"_s), expected);
 
-    const auto cut = logOf(u"long"_qs);
+    const auto cut = logOf(u"long"_s);
     ASSERT_TRUE(cut);
     EXPECT_LE(cut->size(), 4000U);
     EXPECT_EQ(cut->back().at, start + Seconds(9000));
 
-    const auto failed = logOf(u"other"_qs);
+    const auto failed = logOf(u"other"_s);
     ASSERT_FALSE(failed);
-    EXPECT_TRUE(failed.error().message.english().endsWith(u"no such unit"_qs))
+    EXPECT_TRUE(failed.error().message.english().endsWith(u"no such unit"_s))
         << describe(failed.error()).english().toStdString();
 }
 
@@ -187,14 +185,14 @@ TEST_F(HostPanes, ListTlsEndpointsOfEveryNode)
     const auto platform =
         open(definitionText("settings: [{id: port, title: Port, default: '1'}]\ntls-endpoints: "
                             "['$address:$port', 'front.test:443']\n"),
-             {{u"port"_qs, u"2379"_qs}});
+             {{u"port"_s, u"2379"_s}});
     const auto sites = test::waitFor(askOffered<Certificates>(
         *platform, [](Certificates& of) { return of.certificateSites({}); }));
     ASSERT_TRUE(sites);
     ASSERT_EQ(sites->size(), 3U);
     const QString first = sites->front().endpoint.text();
-    EXPECT_TRUE(first.startsWith(u'a') && first.endsWith(u":2379"_qs)) << first.toStdString();
-    EXPECT_EQ(sites->at(1).endpoint.text(), u"front.test:443"_qs);
+    EXPECT_TRUE(first.startsWith(u'a') && first.endsWith(u":2379"_s)) << first.toStdString();
+    EXPECT_EQ(sites->at(1).endpoint.text(), u"front.test:443"_s);
 }
 
 TEST_F(HostPanes, ListFetchAndRemoveOnlyFinishedBackups)
@@ -202,9 +200,9 @@ TEST_F(HostPanes, ListFetchAndRemoveOnlyFinishedBackups)
     const auto platform = open(definitionText("actions: {take-backup: {backup: data.db, run: 'echo "
                                               "data >\"$backup\"; [ ! -e \"$HOST/broken\" ]'}}\n"));
     const act::TakeBackup take{path("copies")};
-    ASSERT_EQ(carryOut(*platform, take, u"run/1"_qs).state, OperationStatus::State::Succeeded);
+    ASSERT_EQ(carryOut(*platform, take, u"run/1"_s).state, OperationStatus::State::Succeeded);
     write("a/broken", "x");
-    ASSERT_EQ(codeOf(carryOut(*platform, take, u"run/2"_qs)), u"command-failed"_qs);
+    ASSERT_EQ(codeOf(carryOut(*platform, take, u"run/2"_s)), u"command-failed"_s);
 
     const auto offered = platform->offered<KeptBackups>();
     ASSERT_TRUE(offered);
@@ -220,7 +218,7 @@ TEST_F(HostPanes, ListFetchAndRemoveOnlyFinishedBackups)
     EXPECT_EQ(test::waitFor(kept.fetchBackup(a, backup.id, take.folder, {})), backup.path);
     EXPECT_TRUE(listed().front().complete);
 
-    EXPECT_FALSE(test::waitFor(kept.removeBackup(a, u"../lease"_qs, {}, {})));
+    EXPECT_FALSE(test::waitFor(kept.removeBackup(a, u"../lease"_s, {}, {})));
     EXPECT_TRUE(test::waitFor(kept.removeBackup(a, backup.id, {}, {})));
     EXPECT_TRUE(listed().empty());
     EXPECT_TRUE(QFile::exists(backup.path));

@@ -52,8 +52,8 @@ protected:
         clock->set(SystemClock().now()); // the certificate is new
         auto node = opening.file.nodes.begin();
         for (test::FakeServer* server : {&first, &second}) {
-            (node++)->address = QUrl(u"ssh://127.0.0.1:%1"_qs.arg(server->port()));
-            opening.trust.pins[net::hostPortText(u"127.0.0.1"_qs, server->port())] =
+            (node++)->address = QUrl(u"ssh://127.0.0.1:%1"_s.arg(server->port()));
+            opening.trust.pins[net::hostPortText(u"127.0.0.1"_s, server->port())] =
                 net::certificateSha256(identity.certificate);
             server->onRequest([this, server](const test::FakeRequest& request, QSslSocket* socket) {
                 const bool refuses = refusing.contains(server);
@@ -62,7 +62,7 @@ protected:
                 test::FakeServer::answer(socket, reply.first, reply.second);
             });
         }
-        opening.user = u"ops"_qs;
+        opening.user = u"ops"_s;
         opening.password = std::make_shared<const Secret>("right");
     }
 
@@ -149,7 +149,7 @@ tls-endpoints: ["$address:$port"]
     const auto sites = waitFor(askOffered<Certificates>(
         *platform, [](Certificates& of) { return of.certificateSites({}); }));
     EXPECT_EQ(sites.value().size(), 2U);
-    EXPECT_EQ(platform->capabilities().hosts.at(b).variables.at(u"port"_qs).toInt(), second.port());
+    EXPECT_EQ(platform->capabilities().hosts.at(b).variables.at(u"port"_s).toInt(), second.port());
 }
 
 TEST_F(WebHosts, SendARefusedPasswordOnceForTheWholeCluster)
@@ -158,8 +158,8 @@ TEST_F(WebHosts, SendARefusedPasswordOnceForTheWholeCluster)
     const auto platform = openAppliance();
     for (int round = 0; round < 2; ++round) {
         const auto ofA = platform->observe(a, {});
-        EXPECT_EQ(waitFor(platform->observe(b, {})).error().code, u"sign-in-refused"_qs);
-        EXPECT_EQ(waitFor(ofA).error().code, u"sign-in-refused"_qs);
+        EXPECT_EQ(waitFor(platform->observe(b, {})).error().code, u"sign-in-refused"_s);
+        EXPECT_EQ(waitFor(ofA).error().code, u"sign-in-refused"_s);
     }
     EXPECT_EQ(signIns, 1);
 }
@@ -198,7 +198,7 @@ TEST_F(WebHosts, SendASecretButNoTokenToTheServerThatItIsFor)
         .replace("secret: true", "secret: true, send-to: '" + server + "'");
     const auto platform =
         open(text + "  mute: {request: {method: POST, body: $pin, url: '" + server + "/mute'}}\n");
-    carryOut(*platform, platform->capabilities().definition->actions.at(u"mute"_qs));
+    carryOut(*platform, platform->capabilities().definition->actions.at(u"mute"_s));
     ASSERT_EQ(second.requests().size(), 1U);
     EXPECT_EQ(second.requests().back().body, "s3cret");
     EXPECT_FALSE(second.requests().back().headers.contains("authorization"));
@@ -211,7 +211,7 @@ TEST_F(WebHosts, SendNoPasswordOverPlainHttp)
         open(text.replace("format: 1", "format: 2").replace("https:\n", "https:\n  scheme: http\n"))
             ->observe(a, {}));
     ASSERT_FALSE(seen);
-    EXPECT_EQ(seen.error().message.english(), u"The scheme \"http\" cannot be used for a"_qs);
+    EXPECT_EQ(seen.error().message.english(), u"The scheme \"http\" cannot be used for a"_s);
     EXPECT_EQ(first.connections(), 0);
 }
 
@@ -222,8 +222,8 @@ TEST_F(WebHosts, NeverRepeatAChangeThatWasAccepted)
             + "  add: {request: {method: POST, url: /add, until: 'false', timeout: 1 h}}\n",
         "{ready: false}", "a: {request: {url: /info}}"));
     EXPECT_EQ(
-        codeOf(carryOut(*platform, platform->capabilities().definition->actions.at(u"add"_qs))),
-        u"command-failed"_qs);
+        codeOf(carryOut(*platform, platform->capabilities().definition->actions.at(u"add"_s))),
+        u"command-failed"_s);
     EXPECT_EQ(first.received().count("POST /add"), 1);
 }
 
@@ -240,7 +240,7 @@ TEST_F(WebHosts, AskOnceForAPasswordThatIsNotInTheKeychain)
 TEST_F(WebHosts, SendNothingToAServerThatIsNotTrusted)
 {
     opening.trust = {};
-    EXPECT_EQ(waitFor(openAppliance()->observe(a, {})).error().code, u"certificate-unknown"_qs);
+    EXPECT_EQ(waitFor(openAppliance()->observe(a, {})).error().code, u"certificate-unknown"_s);
     EXPECT_EQ(first.received(), "");
 }
 
@@ -249,12 +249,12 @@ TEST_F(WebHosts, PassAnswersOnToAnotherNodeAndPrintOnlyWhatIsAskedFor)
     script["/csr"] = {{200, "line\n\"two\""}};
     script["/nodes"] = {{200, R"({"id": 7, "masterKey": "hidden"})"}};
     const auto platform = openAppliance();
-    act::Command join = platform->capabilities().definition->actions.at(u"join"_qs);
+    act::Command join = platform->capabilities().definition->actions.at(u"join"_s);
     join.bind(platform->capabilities().variables);
     const OperationStatus status = carryOut(*platform, join);
     ASSERT_EQ(status.state, OperationStatus::State::Succeeded)
         << status.message.english().toStdString();
-    EXPECT_EQ(status.output, u"7"_qs);
+    EXPECT_EQ(status.output, u"7"_s);
     EXPECT_EQ(second.requests().back().body, "\"line\\u000a\\\"two\\\"\"");
     EXPECT_FALSE(first.received().contains("/never"));
 }
@@ -271,11 +271,11 @@ TEST_F(WebHosts, KeepABackupOnlyTogetherWithItsKey)
     const OperationStatus failed = carryOut(*platform, take);
     EXPECT_EQ(
         failed.message,
-        u"The request POST /key failed with HTTP status 400. Last output: *** is too short"_qs);
+        u"The request POST /key failed with HTTP status 400. Last output: *** is too short"_s);
     EXPECT_FALSE(forLog(failed.message).contains(u"too short"));
     EXPECT_TRUE(QDir(take.folder).isEmpty());
 
-    ASSERT_EQ(carryOut(*platform, take, u"2"_qs).state, OperationStatus::State::Succeeded);
+    ASSERT_EQ(carryOut(*platform, take, u"2"_s).state, OperationStatus::State::Succeeded);
     EXPECT_EQ(read("copies/a-2-data") + read("copies/a-2-key"), "datakey");
     EXPECT_FALSE(QFile::permissions(path("copies/a-2-key")).testFlag(QFile::ReadOther));
     const auto listed = [&] {
@@ -291,10 +291,10 @@ TEST_F(WebHosts, KeepABackupOnlyTogetherWithItsKey)
 TEST_F(WebHosts, ChangeNothingWithoutASecretThatALaterRequestNeeds)
 {
     const OperationStatus failed = carryOut(*openAppliance(), act::TakeBackup{path("copies")});
-    EXPECT_EQ(codeOf(failed), u"command-failed"_qs);
-    EXPECT_EQ(failed.message, u"No"_qs); // the reason for which the prompt was declined
+    EXPECT_EQ(codeOf(failed), u"command-failed"_s);
+    EXPECT_EQ(failed.message, u"No"_s); // the reason for which the prompt was declined
     ASSERT_EQ(prompts.size(), 1U);
-    EXPECT_TRUE(prompts.front().text.english().contains(u"PIN"_qs));
+    EXPECT_TRUE(prompts.front().text.english().contains(u"PIN"_s));
     EXPECT_EQ(first.received(), "");
 }
 
@@ -307,16 +307,16 @@ TEST_F(WebHosts, ListSessionsFromEveryPageOfOneServer)
     const auto sessions = waitFor(metering.sessionsNow({}));
     ASSERT_TRUE(sessions) << describe(sessions.error()).english().toStdString();
     ASSERT_EQ(sessions->size(), 3U);
-    EXPECT_EQ(sessions->back().user, u"z"_qs);
+    EXPECT_EQ(sessions->back().user, u"z"_s);
     EXPECT_EQ(sessions->back().since, TimePoint(Seconds(1'700'000'000)));
     EXPECT_EQ(waitFor(metering.newsSince({}, {})).value().reading.sessions.begin()->second.size(),
               3U);
 
     script["/users?p=2"] = {{500, "{}"}};
-    EXPECT_EQ(waitFor(metering.sessionsNow({})).error().code, u"list-failed"_qs);
+    EXPECT_EQ(waitFor(metering.sessionsNow({})).error().code, u"list-failed"_s);
     const test::FakeServer other(identity);
-    script["/users"] = {{200, R"({"next": ")" + other.url(u"/users"_qs).toEncoded() + "\"}"}};
-    EXPECT_EQ(waitFor(metering.sessionsNow({})).error().code, u"bad-url"_qs);
+    script["/users"] = {{200, R"({"next": ")" + other.url(u"/users"_s).toEncoded() + "\"}"}};
+    EXPECT_EQ(waitFor(metering.sessionsNow({})).error().code, u"bad-url"_s);
     EXPECT_EQ(other.connections(), 0);
 }
 

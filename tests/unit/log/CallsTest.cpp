@@ -20,8 +20,8 @@ class WatchedLog {
 public:
     WatchedLog()
     {
-        m_canary.watch(u"the password"_qs, kCallSecret);
-        m_canary.watch(u"the token"_qs, kCallToken);
+        m_canary.watch(u"the password"_s, kCallSecret);
+        m_canary.watch(u"the token"_s, kCallToken);
     }
 
     void expectLines(std::initializer_list<const char*> patterns) const
@@ -34,7 +34,7 @@ public:
 
 private:
     test::TempDir m_home;
-    log::LogFile m_file{m_home.path(), u"quorate"_qs, true};
+    log::LogFile m_file{m_home.path(), u"quorate"_s, true};
     test::Canary m_canary;
 };
 
@@ -48,13 +48,13 @@ TEST_F(LoggedRequests, NameMethodPathAndStatusButNothingThatWasSentOrQuoted)
         test::FakeServer::answer(socket, asked.method == "GET" ? 200 : 403,
                                  R"({"detail": ")" + asked.path + asked.body + "\"}");
     });
-    request.url.setQuery(u"sig="_qs + test::text(kCallToken));
+    request.url.setQuery(u"sig="_s + test::text(kCallToken));
     request.bearer = std::make_shared<const Secret>(kCallToken);
     EXPECT_TRUE(askJson());
     request.method = "POST";
     request.body = kCallSecret;
     EXPECT_FALSE(askJson());
-    request.url.setPath(u"/hook/"_qs + test::text(kCallToken));
+    request.url.setPath(u"/hook/"_s + test::text(kCallToken));
     request.secretPath = true;
     EXPECT_FALSE(askJson());
     answerRaw({}, true);
@@ -79,14 +79,14 @@ TEST_F(LoggedCommands, IncludePollsJobsAndUploadsButNoSudoPasswordOrOutput)
     const auto hosts = open(platform::described::definitionText("ssh: {sudo: true}\n"));
     ASSERT_TRUE(test::waitFor(hosts->observe(a, {})));
     EXPECT_EQ(prompts.size(), 1U);
-    EXPECT_EQ(carryOut(*hosts, act::Command{.run = {u"echo seven grey 'cats'"_qs}}).state,
+    EXPECT_EQ(carryOut(*hosts, act::Command{.run = {u"echo seven grey 'cats'"_s}}).state,
               OperationStatus::State::Succeeded);
     write("x.deb", "bytes");
     const QByteArray sha256 = QCryptographicHash::hash("bytes", QCryptographicHash::Sha256);
-    const Package package{.manifest = {.name = u"x"_qs, .version = {2, 0, 0}},
+    const Package package{.manifest = {.name = u"x"_s, .version = {2, 0, 0}},
                           .sizeBytes = 5,
                           .sha256 = sha256,
-                          .files = {{u"x.deb"_qs, path("x.deb"), 5, sha256}}};
+                          .files = {{u"x.deb"_s, path("x.deb"), 5, sha256}}};
     EXPECT_TRUE(test::waitFor(hosts->stage(package, {a}, {}, {})));
     watched.expectLines({"info poll: .status 0, 0 ms. a: q_facts; true\n",
                          "info ssh: .status 0, 0 ms. a: start job run/1: echo seven",
@@ -99,8 +99,8 @@ TEST(LoggedErrors, LeaveOutWhatACredentialPluginPrinted)
     namespace kubernetes = platform::kubernetes;
     const WatchedLog watched;
     kubernetes::ExecSpec spec;
-    spec.command = u"/bin/sh"_qs;
-    spec.arguments = QStringList{u"-c"_qs, u"echo seven grey cats >&2; exit 1"_qs};
+    spec.command = u"/bin/sh"_s;
+    spec.arguments = QStringList{u"-c"_s, u"echo seven grey cats >&2; exit 1"_s};
     const auto command = kubernetes::describeExec(spec, {});
     ASSERT_TRUE(command);
     const auto ran = test::waitFor(kubernetes::runExec(spec, *command, {}, {}, {}, {}));

@@ -36,8 +36,8 @@ protected:
 
 TEST(AddressWithoutScheme, LosesItsPassword)
 {
-    EXPECT_EQ(log::redacted(u"\"admin:Zebra9@node\" is not an address"_qs),
-              u"\"admin:[redacted]@node\" is not an address"_qs);
+    EXPECT_EQ(log::redacted(u"\"admin:Zebra9@node\" is not an address"_s),
+              u"\"admin:[redacted]@node\" is not an address"_s);
 }
 
 TEST_F(LogFiles, AChildProcessDoesNotInheritTheFile)

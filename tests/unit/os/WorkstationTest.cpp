@@ -35,14 +35,14 @@ private:
 
 TEST_F(LoginShell, SuppliesProgramsAndVariables)
 {
-    const QString own = home.write(u"my tools/ssh"_qs, "");
+    const QString own = home.write(u"my tools/ssh"_s, "");
     QFile::setPermissions(own, QFile::ReadOwner | QFile::ExeOwner);
-    home.write(u".bash_profile"_qs, R"(printf GREETING=hello; read -r answer
+    home.write(u".bash_profile"_s, R"(printf GREETING=hello; read -r answer
 case $- in *i*) PATH="$HOME/my tools:/usr/bin" ;; esac
 export OF_PROFILE='a=b
 c' QT_OF_PROFILE=1)");
-    ASSERT_TRUE(adoptLoginEnvironment(u"bash"_qs, Seconds(60)));
-    EXPECT_EQ(QStandardPaths::findExecutable(u"ssh"_qs), own);
+    ASSERT_TRUE(adoptLoginEnvironment(u"bash"_s, Seconds(60)));
+    EXPECT_EQ(QStandardPaths::findExecutable(u"ssh"_s), own);
     EXPECT_TRUE(qgetenv("PATH").endsWith(":/of/homebrew"));
     EXPECT_EQ(qgetenv("OF_PROFILE"), "a=b\nc");
     EXPECT_FALSE(qEnvironmentVariableIsSet("GREETING"));
@@ -51,23 +51,23 @@ c' QT_OF_PROFILE=1)");
 
 TEST_F(LoginShell, ThatHangsOrIsMissingChangesNothing)
 {
-    home.write(u".bash_profile"_qs, "export OF_HANGING=1; exec sleep 600");
-    EXPECT_FALSE(adoptLoginEnvironment(u"bash"_qs, Millis(200)));
-    EXPECT_FALSE(adoptLoginEnvironment(home.path(u"none"_qs)));
+    home.write(u".bash_profile"_s, "export OF_HANGING=1; exec sleep 600");
+    EXPECT_FALSE(adoptLoginEnvironment(u"bash"_s, Millis(200)));
+    EXPECT_FALSE(adoptLoginEnvironment(home.path(u"none"_s)));
     EXPECT_FALSE(qEnvironmentVariableIsSet("OF_HANGING"));
 }
 
 TEST(MoveIntoPlace, TriesAgainForLessThanAGap)
 {
     const test::TempDir folder;
-    const QString path = folder.path(u"backup"_qs);
-    QTemporaryFile part(path + u".part"_qs);
+    const QString path = folder.path(u"backup"_s);
+    QTemporaryFile part(path + u".part"_s);
     ASSERT_TRUE(part.open() && part.write("data") == 4 && part.flush() && QDir().mkdir(path));
     unsigned long waited = 0;
     EXPECT_FALSE(moveIntoPlace(part, path, [&waited](unsigned long ms) { waited += ms; }));
     EXPECT_EQ(waited, 3000U);
     EXPECT_TRUE(moveIntoPlace(part, path, [&path](auto) { QDir().rmdir(path); }));
-    EXPECT_EQ(folder.read(u"backup"_qs), "data");
+    EXPECT_EQ(folder.read(u"backup"_s), "data");
 }
 
 TEST(Streams, AStalledReaderGetsWhatFitsInOrder)
@@ -83,11 +83,11 @@ TEST(Streams, AStalledReaderGetsWhatFitsInOrder)
         for (const QByteArray& bytes : QByteArrayList{moreThanAPipe, "a", "b", "dropped"}) {
             log::writeStream(stream, bytes);
         }
-        folder.write(u"go"_qs, "");
+        folder.write(u"go"_s, "");
     }
     log::writeStream(stream, "c");
     pclose(stream);
-    EXPECT_EQ(folder.read(u"read"_qs).mid(moreThanAPipe.size() - 1), "xabc");
+    EXPECT_EQ(folder.read(u"read"_s).mid(moreThanAPipe.size() - 1), "xabc");
 }
 
 } // namespace

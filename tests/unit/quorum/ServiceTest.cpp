@@ -32,7 +32,7 @@ protected:
                 .object();
         EXPECT_EQ(error.error, QJsonParseError::NoError) << fields;
         output[u"ready"] = output.value(u"ready").toBool(true);
-        output[u"version"] = u"1.0"_qs;
+        output[u"version"] = u"1.0"_s;
         return output;
     }
     /// The hosts a, b… give these outputs, or are silent (null). Returns "state: headline".
@@ -44,7 +44,7 @@ protected:
         }
         snapshot = {.identity = fixtures::proxyPair().identity};
         snapshot.identity.rules.clear();
-        for (const QString& each : test::text(rule).split(u", "_qs)) {
+        for (const QString& each : test::text(rule).split(u", "_s)) {
             snapshot.identity.rules.push_back(AvailabilityRule::parse(each).value());
         }
         for (const ClusterFileNode& host : hosts) {
@@ -58,7 +58,7 @@ protected:
         }
         EXPECT_TRUE(run::snapshotFromJson(run::toJson(snapshot)).value().nodes == snapshot.nodes);
         verdict = assess(snapshot, {});
-        return u"%1: %2"_qs.arg(toString(verdict.service.state), verdict.service.headline.english())
+        return u"%1: %2"_s.arg(toString(verdict.service.state), verdict.service.headline.english())
             .toStdString();
     }
     /// The nodes that the gate lets go.
@@ -232,7 +232,7 @@ TEST_F(ServiceVerdicts, AConflictWithAHostThatHasMissedAPollIsDoubtedButStillBlo
             return assess(snapshot, {}).service.headline.english();
         };
         EXPECT_EQ(headlineAfter(Seconds(1)), certain);
-        EXPECT_EQ(headlineAfter(Seconds(3)), certain + u" (the status of a may be out of date)"_qs);
+        EXPECT_EQ(headlineAfter(Seconds(3)), certain + u" (the status of a may be out of date)"_s);
         EXPECT_EQ(mayLeave(), "");
     }
 }
@@ -242,7 +242,7 @@ TEST_F(ServiceVerdicts, TheListOfDisagreementsDoubtsTwoLeadersToo)
     poll("majority", {"'leader': true", "'leader': true", ""});
     snapshot.nodes.front().last.value().observedAt = TimePoint() - Seconds(3);
     EXPECT_EQ(assess(snapshot, {}).disagreements.at(0).text.english(),
-              u"a and b each claim to be the leader (the status of a may be out of date)"_qs);
+              u"a and b each claim to be the leader (the status of a may be out of date)"_s);
 }
 
 TEST_F(ServiceVerdicts, AnUnreachableBackendCanBeOverridden)
@@ -250,7 +250,7 @@ TEST_F(ServiceVerdicts, AnUnreachableBackendCanBeOverridden)
     EXPECT_EQ(poll("at-least 1", {"'peers': {'api': true}", "'peers': {'api': false}"}),
               "degraded: b cannot reach api");
     EXPECT_EQ(mayLeave(), "b");
-    policy = withOverrides({}, {u"peer-unreachable"_qs});
+    policy = withOverrides({}, {u"peer-unreachable"_s});
     EXPECT_EQ(mayLeave(), "ab");
     policy.repairs = QStringList{kPartition};
     EXPECT_EQ(blockers(), "");
@@ -285,7 +285,7 @@ TEST_F(ServiceVerdicts, WhatIsRepairedDoesNotBlock)
     EXPECT_EQ(blockers(), "full");
     EXPECT_EQ(mayLeave(), "");
     EXPECT_FALSE(isGreen("a"));
-    policy.repairs = QStringList{u"full"_qs};
+    policy.repairs = QStringList{u"full"_s};
     EXPECT_EQ(blockers(), "");
     EXPECT_EQ(mayLeave(), "abc");
     EXPECT_TRUE(isGreen("a"));
@@ -354,7 +354,7 @@ TEST_F(ServiceVerdicts, ReachAlertsAndHistoryUnlessARunExplainsThem)
     view.cluster = status.identity;
     view.phase = run::RunPhase::Running;
     run::StepView& step = view.steps.emplace_back();
-    step.command = u"hand over"_qs;
+    step.command = u"hand over"_s;
     step.attempts = 1;
     step.startedAt = clock.now();
     runs.add(view);
@@ -365,9 +365,9 @@ TEST_F(ServiceVerdicts, ReachAlertsAndHistoryUnlessARunExplainsThem)
 
 TEST_F(ServiceVerdicts, OnlyTheWorkOnTheOnlyVoterExplainsAnOutageAndItsWorkers)
 {
-    const NodeId voter{u"a"_qs};
-    const NodeId worker{u"b"_qs};
-    kinds[worker] = {.id = u"worker"_qs, .isVoter = false};
+    const NodeId voter{u"a"_s};
+    const NodeId worker{u"b"_s};
+    kinds[worker] = {.id = u"worker"_s, .isVoter = false};
     for (const NodeId& out : {voter, worker}) {
         ManualClock clock{fixtures::sceneTime()};
         service::ClusterStatus status = fixtures::proxyPair();
@@ -384,7 +384,7 @@ TEST_F(ServiceVerdicts, OnlyTheWorkOnTheOnlyVoterExplainsAnOutageAndItsWorkers)
         service::Attention attention(clusters, runs, clock);
         clusters.at(0).setStatus(status);
         run::RunView view;
-        view.title = u"Patch"_qs;
+        view.title = u"Patch"_s;
         view.cluster = status.identity;
         view.phase = run::RunPhase::Running;
         view.nodeOut = out;

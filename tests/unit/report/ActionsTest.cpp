@@ -86,11 +86,11 @@ class RunIncidents : public testing::Test {
 protected:
     void SetUp() override
     {
-        bench.plan.ticket = u"CHG-7"_qs;
+        bench.plan.ticket = u"CHG-7"_s;
         bench.start();
-        bench.stepTo(u"Install"_qs);
+        bench.stepTo(u"Install"_s);
         bench.lookOn();
-        bench.feed(run::event::Performed{bench.state.serial, OperationId{u"job"_qs}});
+        bench.feed(run::event::Performed{bench.state.serial, OperationId{u"job"_s}});
     }
     void cutPower(int node, int seconds)
     {
@@ -98,7 +98,7 @@ protected:
         const TimePoint since = bench.now + Seconds(1);
         for (int second = 0; second < seconds; ++second) {
             bench.lookWith([&](NodeRecord& each) {
-                if (each.id.value == u"node-%1"_qs.arg(node)) {
+                if (each.id.value == u"node-%1"_s.arg(node)) {
                     each.failingSince = since;
                 }
             });
@@ -118,7 +118,7 @@ protected:
     }
     [[nodiscard]] std::string summary() const
     {
-        return page().section(u"<div"_qs, 1).section(u"</div>"_qs, 0, 0).toStdString();
+        return page().section(u"<div"_s, 1).section(u"</div>"_s, 0, 0).toStdString();
     }
 
     test::RunBench bench{test::primaryPlan(3)};
@@ -133,7 +133,7 @@ TEST_F(RunIncidents, APowerCutAndItsDurationAreInTheSummaryOfASuccess)
                     "doubtful.*Succeeded.*CHG-7.*node-2 could not be reached for 136 s"));
     const Replayed run = test::replayed(recorded(bench));
     const QJsonValue json = runJson(run.view, bench.plan, bench.now, run.history);
-    EXPECT_EQ(json[u"ticket"].toString(), u"CHG-7"_qs);
+    EXPECT_EQ(json[u"ticket"].toString(), u"CHG-7"_s);
     EXPECT_EQ(json[u"incidents"][0][u"durationMs"].toInt(), 136'000);
 }
 
@@ -164,8 +164,8 @@ TEST_F(RunIncidents, AFreezeIsDatedFromItsStartAndLeavesTheVotersUnknown)
     const run::ProbeSpan last{bench.now - Seconds(1), bench.now};
     bench.now += Seconds(218);
     run::beginGap(bench.state);
-    bench.feed(run::event::Sampled{{u"Reads"_qs, {last}}});
-    bench.feed(run::event::Resumed{u"ops"_qs});
+    bench.feed(run::event::Sampled{{u"Reads"_s, {last}}});
+    bench.feed(run::event::Resumed{u"ops"_s});
     EXPECT_THAT(summary(), testing::HasSubstr("recorded nothing for 218 s"));
     EXPECT_TRUE(page().contains(u"excluding periods without data"));
 }
@@ -174,7 +174,7 @@ TEST_F(RunIncidents, AnOutageThatIsFirstSeenAfterAGapMayHaveBegunInIt)
 {
     bench.now += Seconds(45);
     bench.feed(run::event::Interrupted{});
-    bench.feed(run::event::Resumed{u"ops"_qs});
+    bench.feed(run::event::Resumed{u"ops"_s});
     cutPower(3, 30);
     bench.look();
     EXPECT_THAT(summary(), testing::HasSubstr("node-3 could not be reached for up to 76 s"));
@@ -210,7 +210,7 @@ TEST_F(RunIncidents, AGapDoesNotCountTowardsALeastDuration)
     bench.feed(run::event::Sampled{});
     bench.now += Seconds(300);
     bench.feed(run::event::Interrupted{});
-    bench.feed(run::event::Resumed{u"ops"_qs});
+    bench.feed(run::event::Resumed{u"ops"_s});
     bench.feed(run::event::LeaseAnswered{false, std::optional(bench.now + Seconds(180))});
     cutPower(3, 1);
     EXPECT_THAT(summary(), testing::HasSubstr("node-3 could not be reached for at least 29 s"));
@@ -220,9 +220,9 @@ TEST_F(RunIncidents, AnOutageWithoutAnEndCountsUntilTheRunEnds)
 {
     bench.now += Seconds(45);
     bench.feed(run::event::Interrupted{});
-    bench.feed(run::event::Resumed{u"ops"_qs});
+    bench.feed(run::event::Resumed{u"ops"_s});
     cutPower(3, 41);
-    bench.feed(run::event::Commanded{run::RunCommand::CancelNow, u"ops"_qs});
+    bench.feed(run::event::Commanded{run::RunCommand::CancelNow, u"ops"_s});
     EXPECT_THAT(summary(), testing::HasSubstr("node-3 could not be reached for at least 40 s"));
     EXPECT_THAT(summary(), testing::HasSubstr("It may have begun up to 46 s earlier"));
 }
@@ -231,7 +231,7 @@ TEST_F(RunIncidents, NothingIsKnownBetweenACrashAndEndingTheRun)
 {
     bench.now += Seconds(300);
     bench.feed(run::event::Interrupted{});
-    bench.feed(run::event::Commanded{run::RunCommand::CancelNow, u"ops"_qs});
+    bench.feed(run::event::Commanded{run::RunCommand::CancelNow, u"ops"_s});
     EXPECT_TRUE(page().contains(u"excluding periods without data"));
     EXPECT_THAT(summary(), testing::HasSubstr("did not monitor the cluster for 300 s"));
 }
@@ -239,8 +239,8 @@ TEST_F(RunIncidents, NothingIsKnownBetweenACrashAndEndingTheRun)
 TEST_F(RunIncidents, ARunThatTookOverSaysWhatItsFiguresLeaveOut)
 {
     bench.state.steps.at(std::size_t(bench.state.current)).attempts = 2;
-    run::event::Started started{RunId{u"second"_qs}, u"ben"_qs, {}};
-    started.inherited = {{bench.state.id, 2, bench.state.id, u"anna"_qs},
+    run::event::Started started{RunId{u"second"_s}, u"ben"_s, {}};
+    started.inherited = {{bench.state.id, 2, bench.state.id, u"anna"_s},
                          run::checkpointOf(bench.plan, bench.state)};
     started.inherited->checkpoint[run::kAbandonedAt] = toIso(bench.now);
     bench.now += Seconds(200);
@@ -258,8 +258,8 @@ TEST_F(RunIncidents, ARunThatTookOverSaysWhatItsFiguresLeaveOut)
 
 TEST_F(RunIncidents, ARunThatWasTakenOverDoesNotCallItsLastNodeUntouched)
 {
-    Error refusal = makeError(ErrorKind::Conflict, u"taken-over"_qs, {});
-    refusal.requestId = u"second"_qs;
+    Error refusal = makeError(ErrorKind::Conflict, u"taken-over"_s, {});
+    refusal.requestId = u"second"_s;
     bench.feed(run::event::LeaseAnswered{true, fail(refusal)});
     EXPECT_TRUE(page().contains(u"Started here. Run second has the result"));
     EXPECT_TRUE(page().contains(u"Not observed"));
@@ -274,11 +274,11 @@ TEST_F(RunIncidents, TheFirstPageSaysThatItsFiguresEndBeforeTheRollback)
         each.view = run.view;
         each.plan = bench.plan;
     }
-    both[0].view.rolledBackBy = both[1].view.id = RunId{u"back"_qs};
+    both[0].view.rolledBackBy = both[1].view.id = RunId{u"back"_s};
     both[1].view.rollsBack = run.view.id;
     const auto back =
         std::ranges::find(run.view.steps, procedure::StepKind::WaitBack, &run::StepView::kind);
-    both[0].history.incidents = {{.kind = u"node"_qs,
+    both[0].history.incidents = {{.kind = u"node"_s,
                                   .node = back->node.value_or(NodeId()),
                                   .from = back->endedAt.value_or(TimePoint()) - Seconds(97),
                                   .isOver = false}};
@@ -293,7 +293,7 @@ TEST_F(RunIncidents, AStopLastsUntilARollbackReplacesTheRun)
     bench.feed(run::event::Followed{bench.state.serial,
                                     OperationStatus{.state = OperationStatus::State::Failed}});
     bench.wait(Seconds(90));
-    bench.feed(run::event::Commanded{run::RunCommand::CancelNow, u"ops"_qs,
+    bench.feed(run::event::Commanded{run::RunCommand::CancelNow, u"ops"_s,
                                      QString(run::event::kReplaced)});
     EXPECT_THAT(summary(), testing::HasSubstr("The run was stopped for 90 s"));
     EXPECT_TRUE(page().contains(u"replaced this run with a rollback"));

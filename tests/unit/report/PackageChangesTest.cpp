@@ -15,19 +15,19 @@ TEST(PackageChanges, ComeFromTheHostsAndAdmitWhatIsMissing)
         procedure::PlanStep& step = plan.steps.emplace_back();
         step.id = StepId{QString::number(plan.steps.size())};
         step.node = NodeId{step.id.value};
-        step.act = act::Command{.run = {u"$planned_updates"_qs},
-                                .variables = {{kPlannedUpdates, u"tool 1 2 security"_qs}}};
+        step.act = act::Command{.run = {u"$planned_updates"_s},
+                                .variables = {{kPlannedUpdates, u"tool 1 2 security"_s}}};
         run::StepView& seen = view.steps.emplace_back();
         seen.id = step.id;
         seen.node = step.node;
         seen.output = QLatin1String(output);
         seen.attempts = seen.output.isEmpty() ? 0 : 1;
     }
-    plan.warnings = {{u"updates-blocked"_qs, quorate::Severity::Info, u"Pending: x."_qs}};
+    plan.warnings = {{u"updates-blocked"_s, quorate::Severity::Info, u"Pending: x."_s}};
     const auto [changed, notes] = packageChanges(view, plan);
-    EXPECT_EQ(updateLines(changed.at(NodeId{u"1"_qs})), u"tool 1 2 security");
-    EXPECT_EQ(updateLines(changed.at(NodeId{u"2"_qs})), u"old 1 -");
-    EXPECT_EQ(notes.join(u' ').remove(u"; not rebooted"_qs),
+    EXPECT_EQ(updateLines(changed.at(NodeId{u"1"_s})), u"tool 1 2 security");
+    EXPECT_EQ(updateLines(changed.at(NodeId{u"2"_s})), u"old 1 -");
+    EXPECT_EQ(notes.join(u' ').remove(u"; not rebooted"_s),
               u"1: 1 package changed. 2: 2 packages changed (1 listed). 3: its changes were not "
               u"recorded. 4: not updated. Pending: x.");
 }

@@ -166,21 +166,21 @@ TEST_F(Pdf, OmitsEmptyTablesAndColumnsAndAlignsNumbers)
 procedure::Plan releasedPlan(const QString& name)
 {
     const QString path =
-        test::sourcePath(u"tests/golden/procedure/released/%1-3.plan.yaml"_qs.arg(name));
+        test::sourcePath(u"tests/golden/procedure/released/%1-3.plan.yaml"_s.arg(name));
     return procedure::planFromYaml(readPlainFile(path, 1'000'000).value(), path).value();
 }
 
 TEST_F(Pdf, TheFirstPageOfAChangeRequestHasAllThatABoardNeeds)
 {
-    std::vector plans{releasedPlan(u"etcd-upgrade"_qs), releasedPlan(u"mss-replicated"_qs)};
+    std::vector plans{releasedPlan(u"etcd-upgrade"_s), releasedPlan(u"mss-replicated"_s)};
     plans.push_back(
-        procedure::makePlan(test::shippedProcedure(u"mss-appliance"_qs),
+        procedure::makePlan(test::shippedProcedure(u"mss-appliance"_s),
                             test::sampleSnapshot(SystemKind::Mss, 50, test::kOld),
                             test::samplePackage(SystemKind::Mss, test::kOld, test::kNew),
                             test::sampleOptions())
             .value());
     for (procedure::Plan& plan : plans) {
-        plan.ticket = u"Заявка <b>%1"_qs;
+        plan.ticket = u"Заявка <b>%1"_s;
         plan.window.latestEnd = plan.plannedAt;
         plan.steps.front().pointOfNoReturn = true;
         const QStringList pages = pagesOf(changeRequest(plan, plan.plannedAt + Seconds(1)));
@@ -189,8 +189,8 @@ TEST_F(Pdf, TheFirstPageOfAChangeRequestHasAllThatABoardNeeds)
                            plan.userImpact.english(),
                            plan.undo.english(),
                            procedure::planHash(plan),
-                           u"This window has passed"_qs,
-                           u"Point of no return Step 0001"_qs};
+                           u"This window has passed"_s,
+                           u"Point of no return Step 0001"_s};
         for (const procedure::CheckSpec& check : plan.checks) {
             wanted.append(check.title.english());
         }
@@ -207,17 +207,17 @@ TEST_F(Pdf, TheFirstPageOfAChangeRequestHasAllThatABoardNeeds)
 
 TEST_F(Pdf, AChangeRequestUnderstatesNothing)
 {
-    procedure::Plan plan = releasedPlan(u"etcd-upgrade"_qs);
+    procedure::Plan plan = releasedPlan(u"etcd-upgrade"_s);
     for (procedure::PlanStep& step : plan.steps) {
         step.expected = {};
     }
     plan.steps.front().expected = Seconds(176);
     plan = procedure::withStart(plan, plan.plannedAt, {}).value();
-    const QString notice = u"The configuration was not tested"_qs;
+    const QString notice = u"The configuration was not tested"_s;
     const QString page = pagesOf(changeRequest(plan, {}, {Text(notice)})).first();
     for (const QString& text :
-         {notice, u"duration: 3 min"_qs, u"3 nodes), reached through"_qs, u"Intended start"_qs,
-          u"loses everything written"_qs, u"Not verified"_qs, u"not the checksum"_qs}) {
+         {notice, u"duration: 3 min"_s, u"3 nodes), reached through"_s, u"Intended start"_s,
+          u"loses everything written"_s, u"Not verified"_s, u"not the checksum"_s}) {
         EXPECT_TRUE(page.contains(dense(text))) << text.toStdString();
     }
 }
@@ -225,7 +225,7 @@ TEST_F(Pdf, AChangeRequestUnderstatesNothing)
 /// Those of a shipped system that can be made for three healthy nodes.
 std::vector<procedure::Plan> shippedPlans(const QString& system)
 {
-    const auto definition = systems::readDefinition(u":/quorate/systems/"_qs + system).value();
+    const auto definition = systems::readDefinition(u":/quorate/systems/"_s + system).value();
     std::vector<procedure::Plan> plans;
     for (const auto& read : systems::readProcedures(*definition, nullptr, nullptr)) {
         procedure::Procedure method = read.value();
@@ -241,7 +241,7 @@ std::vector<procedure::Plan> shippedPlans(const QString& system)
                 : std::nullopt;
         procedure::PlanOptions options = test::sampleOptions();
         options.variables = {
-            {u"scheme"_qs, u"https"_qs}, {u"port"_qs, u"443"_qs}, {u"context"_qs, u"mss"_qs}};
+            {u"scheme"_s, u"https"_s}, {u"port"_s, u"443"_s}, {u"context"_s, u"mss"_s}};
         if (!method.targetFrom.isEmpty()) {
             options.parameters[method.targetFrom] = test::kNew.toString();
         }
@@ -255,7 +255,7 @@ std::vector<procedure::Plan> shippedPlans(const QString& system)
 TEST_F(Pdf, TheSummaryOfAVendorsPlanFitsOnOnePageAndItsCommandsStayWhole)
 {
     for (const QString& system :
-         u"ciphertrust key-manager mss-legacy mss-linux mss-vm pulse-secure"_qs.split(u' ')) {
+         u"ciphertrust key-manager mss-legacy mss-linux mss-vm pulse-secure"_s.split(u' ')) {
         SCOPED_TRACE(system.toStdString());
         const std::vector<procedure::Plan> plans = shippedPlans(system);
         const auto longest =
@@ -269,8 +269,8 @@ TEST_F(Pdf, TheSummaryOfAVendorsPlanFitsOnOnePageAndItsCommandsStayWhole)
 
 TEST_F(Pdf, LongTextsAndCommandsLoseNothingAndLeaveTheDigestOnTheFirstPage)
 {
-    procedure::Plan plan = releasedPlan(u"etcd-upgrade"_qs);
-    plan.userImpact = u"щщщ "_qs.repeated(2000);
+    procedure::Plan plan = releasedPlan(u"etcd-upgrade"_s);
+    plan.userImpact = u"щщщ "_s.repeated(2000);
     std::get<act::Command>(*plan.steps.front().act).run.text = QString(9000, u'ж');
     const QStringList pages = pagesOf(changeRequest(plan, {}));
     EXPECT_TRUE(pages.first().contains(dense(plan.undo.english())));
@@ -282,7 +282,7 @@ TEST_F(Pdf, LongTextsAndCommandsLoseNothingAndLeaveTheDigestOnTheFirstPage)
 TEST_F(Pdf, TheRunReportBeginsWithItsTicketAndIncident)
 {
     test::SampleRun run = test::faultyRun(simulate::FaultKind::ReturnsOld);
-    run.plan.ticket = u"CHG-7"_qs;
+    run.plan.ticket = u"CHG-7"_s;
     const Replayed made = test::replayed(run);
     EXPECT_THAT(
         pagesOf(runDocument(made.view, run.plan, run.endedAt, made.history)).first().toStdString(),
@@ -291,12 +291,12 @@ TEST_F(Pdf, TheRunReportBeginsWithItsTicketAndIncident)
 
 TEST(ChangeRequest, HidesPasswordsButNotReferencesToThem)
 {
-    procedure::Plan plan = releasedPlan(u"etcd-upgrade"_qs);
+    procedure::Plan plan = releasedPlan(u"etcd-upgrade"_s);
     auto& command = std::get<act::Command>(*plan.steps.front().act);
-    plan.parameters[u"admin-password"_qs] = u"canary one"_qs;
-    plan.steps.back().title = u"Sign in with canary one or canary3"_qs;
-    command.variables[u"endpoint"_qs] = u"https://root:canary2@db:2379"_qs;
-    command.run.text = u"tool --password canary3\ntoken=$(cat /run/token)"_qs;
+    plan.parameters[u"admin-password"_s] = u"canary one"_s;
+    plan.steps.back().title = u"Sign in with canary one or canary3"_s;
+    command.variables[u"endpoint"_s] = u"https://root:canary2@db:2379"_s;
+    command.run.text = u"tool --password canary3\ntoken=$(cat /run/token)"_s;
     const QString page = toHtml(changeRequest(plan, {}));
     EXPECT_FALSE(page.contains(u"canary"));
     EXPECT_TRUE(page.contains(u"token=$(cat /run/token)"));

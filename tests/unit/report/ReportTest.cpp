@@ -197,13 +197,13 @@ TEST(RunPage, BeginsWithTheCauseAndListsNothingThatDidNotHappen)
     made.view.cause = QStringLiteral("node-3 <broke>");
     made.view.obligations = {{.title = QStringLiteral("Never opened")}};
     for (const char* stop : {"Old version", "node-3 <broke>", "Old version"}) {
-        made.history.moments.push_back({.kind = u"attention"_qs, .text = QLatin1String(stop)});
+        made.history.moments.push_back({.kind = u"attention"_s, .text = QLatin1String(stop)});
     }
     made.history.moments.at(made.history.moments.size() - 2).isCause = true;
     const QString page = runHtml(made.view, run.plan, run.endedAt, made.history);
     const QString top = page.section(QStringLiteral("<h2"), 0, 0);
-    EXPECT_EQ(top.count(u"node-3 &lt;broke&gt;"_qs), 1);
-    EXPECT_EQ(top.count(u"Old version"_qs), 1);
+    EXPECT_EQ(top.count(u"node-3 &lt;broke&gt;"_s), 1);
+    EXPECT_EQ(top.count(u"Old version"_s), 1);
     EXPECT_FALSE(page.contains(u"Never opened"));
 }
 
@@ -234,7 +234,7 @@ TEST(RunPage, BeginsWithALossOfQuorumUnlessItWasPlanned)
         const QString archived = released::archivePage(released::Layout::Second, {view, {}},
                                                        upgradedRun().plan, *view.startedAt, {});
         EXPECT_EQ(archived.contains(u"Warning:"), !view.quorumNotice.isEmpty());
-        return runHtml(view, upgradedRun().plan, *view.startedAt).section(u"</div>"_qs, 0, 0);
+        return runHtml(view, upgradedRun().plan, *view.startedAt).section(u"</div>"_s, 0, 0);
     };
     EXPECT_FALSE(topOf(viewWithVoters({kUnknown, 3, 2, 3})).contains(u"Warning"));
     EXPECT_TRUE(topOf(viewWithVoters({3, kUnknown, 3})).contains(u"may have been lost"));
@@ -274,7 +274,7 @@ TEST(RunPage, AVersionThatWasNotVerifiedIsInTheResultOfBothPagesAndInTheJson)
         for (const QString& page :
              {runHtml(made.view, run.plan, run.endedAt, made.history),
               released::archivePage(released::Layout::Second, made, run.plan, run.endedAt, json)}) {
-            const QString result = page.section(u"<div"_qs, 1).section(u"</b>"_qs, 0, 0);
+            const QString result = page.section(u"<div"_s, 1).section(u"</b>"_s, 0, 0);
             EXPECT_EQ(result.contains(u"not verified"), isUnverified);
             EXPECT_EQ(result.contains(u"result succeeded"), !isUnverified);
         }
@@ -301,7 +301,7 @@ TEST(VotersChart, IsBrokenWhereTheVotersWereNotKnown)
 TEST(VotersChart, NeverKnownIsSaid)
 {
     EXPECT_EQ(chartOf(viewWithVoters({kUnknown})).caption,
-              u"Ready voters during the run: unknown. Quorum needs 2."_qs);
+              u"Ready voters during the run: unknown. Quorum needs 2."_s);
 }
 
 TEST(RunJson, WhatWasNotKnownOfTheVotersIsNull)
@@ -325,7 +325,7 @@ TEST(RunJson, WhatWasNotKnownOfTheVotersIsNull)
 
 TEST(VotersChart, IsWellFormed)
 {
-    QXmlStreamReader reader(pageOf(upgradedRun()).section(u"</head>"_qs, 1).remove(u"</html>"_qs));
+    QXmlStreamReader reader(pageOf(upgradedRun()).section(u"</head>"_s, 1).remove(u"</html>"_s));
     while (!reader.atEnd()) {
         reader.readNext();
     }

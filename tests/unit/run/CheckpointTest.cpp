@@ -28,20 +28,20 @@ protected:
     {
         bench.feed(event::Followed{bench.state.serial,
                                    OperationStatus{.state = OperationStatus::State::Failed,
-                                                   .message = u"hunter2"_qs,
-                                                   .output = u"hunter2"_qs}});
+                                                   .message = u"hunter2"_s,
+                                                   .output = u"hunter2"_s}});
     }
 
     [[nodiscard]] Inheritance inheritance() const
     {
-        return {{bench.state.id, 2, bench.state.id, u"anna"_qs, {u"A note"_qs}},
+        return {{bench.state.id, 2, bench.state.id, u"anna"_s, {u"A note"_s}},
                 checkpointOf(bench.plan, bench.state),
                 bench.state.values};
     }
 
     void takeOver()
     {
-        event::Started started{RunId{u"second"_qs}, u"ben"_qs, {}};
+        event::Started started{RunId{u"second"_s}, u"ben"_s, {}};
         started.inherited = inheritance();
         bench.state = initialState(bench.plan, started.run);
         ASSERT_TRUE(bench.feed(started).accepted);
@@ -57,17 +57,17 @@ TEST_F(Checkpoint, AFailedJobIsReportedAgainAndNotRepeated)
 {
     sendInstall();
     failJob();
-    bench.state.values[bench.current().id] = u"hunter2"_qs;
-    bench.state.watch.overrides.push_back({u"disk"_qs});
+    bench.state.values[bench.current().id] = u"hunter2"_s;
+    bench.state.watch.overrides.push_back({u"disk"_s});
     EXPECT_FALSE(QJsonDocument(inheritance().checkpoint).toJson().contains("hunter2"));
-    EXPECT_EQ(overridesIn(inheritance().checkpoint), QStringList{u"disk"_qs});
+    EXPECT_EQ(overridesIn(inheritance().checkpoint), QStringList{u"disk"_s});
     const auto sent = bench.acts;
     takeOver();
     EXPECT_TRUE(bench.state.watch.overrides.empty());
     EXPECT_EQ(std::get<effect::Probe>(bench.effects.back()).key, sent.back().key);
     bench.feed(event::Probed{bench.state.serial, ProbeOutcome::Failed});
     failJob();
-    EXPECT_EQ(bench.attention(), u"operation-failed"_qs);
+    EXPECT_EQ(bench.attention(), u"operation-failed"_s);
     EXPECT_EQ(bench.acts, sent);
 }
 
@@ -106,7 +106,7 @@ TEST_F(Checkpoint, OfAnEarlierEngineIsTakenOverAndReplayedWithThatEngine)
     const auto earlier = EngineVersion(int(EngineVersion::Current) - 1);
     sendInstall();
     const auto engineAfterStart = [this](const Inheritance& inherited, EngineVersion ofJournal) {
-        event::Started started{RunId{u"second"_qs}, u"ben"_qs, {}};
+        event::Started started{RunId{u"second"_s}, u"ben"_s, {}};
         started.inherited = inherited;
         started.engine = ofJournal;
         bench.state = initialState(bench.plan, started.run);
@@ -124,10 +124,10 @@ TEST_F(Checkpoint, OfAnEarlierEngineIsTakenOverAndReplayedWithThatEngine)
 TEST_F(Checkpoint, AHandedOverRunDoesNothingUntilItIsTakenBack)
 {
     sendInstall();
-    bench.feed(event::Commanded{RunCommand::HandOver, u"anna"_qs});
+    bench.feed(event::Commanded{RunCommand::HandOver, u"anna"_s});
     EXPECT_FALSE(bench.feed(event::Followed{bench.state.serial, OperationStatus{}}).accepted);
     EXPECT_FALSE(wakeAt(bench.plan, bench.state));
-    EXPECT_EQ(viewOf(bench.plan, bench.state, bench.now).result().english(), u"Handed over"_qs);
+    EXPECT_EQ(viewOf(bench.plan, bench.state, bench.now).result().english(), u"Handed over"_s);
     bench.feed(event::Resumed{});
     EXPECT_FALSE(viewOf(bench.plan, bench.state, bench.now).isHandedOver);
 }
@@ -135,7 +135,7 @@ TEST_F(Checkpoint, AHandedOverRunDoesNothingUntilItIsTakenBack)
 TEST_F(Checkpoint, TheCleanupGoesToASuccessorButStaysAfterADiscard)
 {
     sendInstall();
-    for (const QString& successor : {u"second"_qs, QString()}) {
+    for (const QString& successor : {u"second"_s, QString()}) {
         test::RunBench first = bench;
         Error refusal = makeError(ErrorKind::Conflict, kTakenOver, {});
         refusal.requestId = successor;

@@ -7,8 +7,6 @@
 namespace quorate::run {
 namespace {
 
-using namespace Qt::StringLiterals;
-
 /// node-3 has been upgraded and stabilises for 30 s; node-2 is next.
 class EarlyChecks : public testing::Test {
 protected:

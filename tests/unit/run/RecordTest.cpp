@@ -16,14 +16,14 @@ procedure::Plan planThatFetches()
     auto next = plan.steps.begin();
     for (const NodeId& node : plan.order) {
         procedure::PlanStep fetch = backup;
-        fetch.id = StepId{u"fetch-"_qs + node.value};
-        fetch.title = u"Fetch"_qs;
+        fetch.id = StepId{u"fetch-"_s + node.value};
+        fetch.title = u"Fetch"_s;
         fetch.node = node;
         fetch.span = procedure::Span::Nodes;
         fetch.repeatable = true;
         fetch.retry.attemptsMax = 1;
-        fetch.act = act::Command{.action = u"fetch"_qs,
-                                 .run = {u"fetch"_qs},
+        fetch.act = act::Command{.action = u"fetch"_s,
+                                 .run = {u"fetch"_s},
                                  .takesNodeAway = false,
                                  .repeatable = true,
                                  .isParallel = true};
@@ -41,7 +41,7 @@ protected:
         m_bench.stepTo(QLatin1String(title));
         m_bench.lookOn();
         ASSERT_EQ(m_bench.state.stage, Stage::Sent);
-        m_bench.feed(event::Performed{m_bench.state.serial, OperationId{u"job"_qs}});
+        m_bench.feed(event::Performed{m_bench.state.serial, OperationId{u"job"_s}});
     }
 
     void endJob(OperationStatus::State outcome)
@@ -49,7 +49,7 @@ protected:
         ASSERT_TRUE(
             m_bench
                 .feed(event::Followed{m_bench.state.serial,
-                                      OperationStatus{.state = outcome, .message = u"Said"_qs}})
+                                      OperationStatus{.state = outcome, .message = u"Said"_s}})
                 .accepted);
     }
 
@@ -60,14 +60,14 @@ protected:
 
     void give(RunCommand command)
     {
-        ASSERT_TRUE(m_bench.feed(event::Commanded{command, u"ops"_qs}).accepted);
+        ASSERT_TRUE(m_bench.feed(event::Commanded{command, u"ops"_s}).accepted);
     }
 
     void failFirstFetch(EngineVersion engine = EngineVersion::Current)
     {
         begin("Fetch", engine);
         endJob(OperationStatus::State::Failed);
-        ASSERT_EQ(m_bench.attention(), u"operation-failed"_qs);
+        ASSERT_EQ(m_bench.attention(), u"operation-failed"_s);
     }
 
     /// The state and the attempts of each parallel step.
@@ -91,9 +91,9 @@ protected:
     {
         procedure::Plan plan = test::primaryPlan(3);
         for (procedure::PlanStep& step : plan.steps) {
-            if (step.title == u"Install"_qs) {
+            if (step.title == u"Install"_s) {
                 step.when = procedure::When::Always;
-                step.act = act::Command{.action = u"patch-os"_qs, .run = {u"patch"_qs}};
+                step.act = act::Command{.action = u"patch-os"_s, .run = {u"patch"_s}};
             }
         }
         m_bench = test::RunBench(plan);
@@ -129,7 +129,7 @@ TEST_F(JobRecord, AParallelJobThatNeverBeganIsSentAtItsTurn)
 TEST_F(JobRecord, NodesThatRespondLateStillWorkAtTheSameTime)
 {
     m_bench.start();
-    m_bench.stepTo(u"Fetch"_qs);
+    m_bench.stepTo(u"Fetch"_s);
     const NodeId first = m_bench.plan.steps.front().node.value_or(NodeId{});
     m_bench.lookWith([&first](NodeRecord& node) {
         if (node.id != first) {
@@ -137,7 +137,7 @@ TEST_F(JobRecord, NodesThatRespondLateStillWorkAtTheSameTime)
         }
     });
     ASSERT_EQ(fetches(), "running1 planned0 planned0");
-    m_bench.feed(event::Performed{m_bench.state.serial, OperationId{u"job"_qs}});
+    m_bench.feed(event::Performed{m_bench.state.serial, OperationId{u"job"_s}});
     endJob(OperationStatus::State::Succeeded);
     m_bench.lookOn();
     EXPECT_EQ(fetches(), "done1 running1 running1");
@@ -182,7 +182,7 @@ TEST_F(JobRecord, ASilentHostStopsACancelAndThenLeavesATask)
     give(RunCommand::Cancel);
     m_bench.wait(Seconds(61));
     m_bench.feed(event::Woke{});
-    ASSERT_EQ(m_bench.attention(), u"outcome-unknown"_qs);
+    ASSERT_EQ(m_bench.attention(), u"outcome-unknown"_s);
     give(RunCommand::Cancel);
     EXPECT_THAT(sentence(), testing::ContainsRegex("in progress on node-2.*in progress on node-1"));
 }
@@ -193,14 +193,14 @@ TEST_F(JobRecord, ASuccessorKnowsTheParallelJobs)
     const Inheritance inherited{.lineage = {m_bench.state.id, 2, m_bench.state.id},
                                 .checkpoint = checkpointOf(m_bench.plan, m_bench.state)};
     Error refusal = makeError(ErrorKind::Conflict, kTakenOver, {});
-    refusal.requestId = u"second"_qs;
+    refusal.requestId = u"second"_s;
     m_bench.feed(event::LeaseAnswered{true, fail(refusal)});
     EXPECT_EQ(m_bench.state.phase, RunPhase::TakenOver);
     EXPECT_EQ(fetches(), "running1 running1 running1");
-    EXPECT_EQ(m_bench.progress(2).result.english(), u"Started here. Run second has the result"_qs);
+    EXPECT_EQ(m_bench.progress(2).result.english(), u"Started here. Run second has the result"_s);
 
     m_bench.state =
-        inheritedState(m_bench.plan, RunId{u"second"_qs}, inherited, m_bench.now).value();
+        inheritedState(m_bench.plan, RunId{u"second"_s}, inherited, m_bench.now).value();
     EXPECT_EQ(fetches(), "running1 running1 running1");
 }
 
@@ -226,7 +226,7 @@ TEST_F(JobRecord, AJobOfAPostponedTurnStaysDoneIfItIsNotRepeated)
 {
     m_bench = test::RunBench(test::primaryPlan(3));
     m_bench.start();
-    m_bench.stepTo(u"Gate"_qs);
+    m_bench.stepTo(u"Gate"_s);
     const StepId health = m_bench.plan.steps.at(1).id;
     m_bench.leader = m_bench.plan.order.front();
     m_bench.look();

@@ -7,7 +7,6 @@
 namespace quorate::run {
 namespace {
 
-using namespace Qt::StringLiterals;
 using procedure::CheckOutcome;
 using Moment = procedure::InspectionRequest::Moment;
 

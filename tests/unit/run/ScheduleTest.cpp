@@ -29,7 +29,7 @@ protected:
     }
     void admit(const QStringList& warnings = {}, Severity severity = Severity::Warning)
     {
-        ASSERT_EQ(asked(), u"admit"_qs);
+        ASSERT_EQ(asked(), u"admit"_s);
         procedure::Inspection found;
         for (const QString& id : warnings) {
             procedure::CheckResult& result = found.checks.emplace_back();
@@ -44,11 +44,11 @@ protected:
     void refuseLease()
     {
         feed(event::LeaseAnswered{false,
-                                  fail(ErrorKind::Conflict, u"lease-held"_qs, u"Held by bob"_qs)});
+                                  fail(ErrorKind::Conflict, u"lease-held"_s, u"Held by bob"_s)});
     }
     bool give(RunCommand command, const std::optional<QString>& value = {})
     {
-        return feed(event::Commanded{command, u"ops"_qs, value}).accepted;
+        return feed(event::Commanded{command, u"ops"_s, value}).accepted;
     }
     [[nodiscard]] QString asked() const
     {
@@ -58,9 +58,9 @@ protected:
 
     TimePoint due = now + std::chrono::hours(10);
     event::Started started{.run = state.id,
-                           .startedBy = u"ops"_qs,
-                           .acceptedWarnings = {u"accepted"_qs},
-                           .knownWarnings = {u"known"_qs}};
+                           .startedBy = u"ops"_s,
+                           .acceptedWarnings = {u"accepted"_s},
+                           .knownWarnings = {u"known"_s}};
 };
 
 TEST_F(ScheduledRun, AsksNothingUntilItIsDueAndTakesTheLeaseAfterItsChecks)
@@ -68,11 +68,11 @@ TEST_F(ScheduledRun, AsksNothingUntilItIsDueAndTakesTheLeaseAfterItsChecks)
     EXPECT_EQ(asked(), QString());
     EXPECT_EQ(view().phase, RunPhase::Scheduled);
     EXPECT_EQ(*view().startedAt + view().votersForecast.front().at, due);
-    feed(event::Resumed{u"ops"_qs});
+    feed(event::Resumed{u"ops"_s});
     EXPECT_EQ(asked(), QString());
     wake();
-    admit({u"known"_qs, u"accepted"_qs});
-    EXPECT_EQ(asked(), u"acquire-lease"_qs);
+    admit({u"known"_s, u"accepted"_s});
+    EXPECT_EQ(asked(), u"acquire-lease"_s);
     grantLease();
     EXPECT_EQ(view().phase, RunPhase::Running);
     EXPECT_EQ(view().startedAt, due);
@@ -82,20 +82,20 @@ TEST_F(ScheduledRun, AsksNothingUntilItIsDueAndTakesTheLeaseAfterItsChecks)
 TEST_F(ScheduledRun, ANewWarningStopsItUntilItIsOverriddenByName)
 {
     wake();
-    admit({u"known"_qs, u"new"_qs});
-    EXPECT_EQ(view().sentence, u"The scheduled run did not start: new"_qs);
+    admit({u"known"_s, u"new"_s});
+    EXPECT_EQ(view().sentence, u"The scheduled run did not start: new"_s);
     EXPECT_FALSE(wakeAt(plan, state));
     wait(std::chrono::hours(3));
-    ASSERT_TRUE(give(RunCommand::Override, u"new"_qs));
-    admit({u"new"_qs});
-    EXPECT_EQ(asked(), u"acquire-lease"_qs);
+    ASSERT_TRUE(give(RunCommand::Override, u"new"_s));
+    admit({u"new"_s});
+    EXPECT_EQ(asked(), u"acquire-lease"_s);
 }
 
 TEST_F(ScheduledRun, AnAcceptedWarningThatHasBecomeAnErrorStopsIt)
 {
     wake();
-    admit({u"accepted"_qs}, Severity::Error);
-    EXPECT_EQ(attention(), u"start-refused"_qs);
+    admit({u"accepted"_s}, Severity::Error);
+    EXPECT_EQ(attention(), u"start-refused"_s);
 }
 
 TEST_F(ScheduledRun, AHeldLeaseIsWaitedForOnlyBriefly)
@@ -118,12 +118,12 @@ TEST_F(ScheduledRun, ASleepAfterItsChecksDoesNotMakeItStartLate)
     admit();
     wait(std::chrono::hours(8));
     grantLease();
-    feed(event::Resumed{u"ops"_qs});
-    EXPECT_EQ(attention(), u"start-missed"_qs);
+    feed(event::Resumed{u"ops"_s});
+    EXPECT_EQ(attention(), u"start-missed"_s);
     EXPECT_EQ(asked(), QString());
     ASSERT_TRUE(give(RunCommand::Cancel));
     EXPECT_TRUE(view().cause.english().contains(u"was missed"));
-    EXPECT_EQ(view().sentence, u"Cancelled. No cleanup is needed"_qs);
+    EXPECT_EQ(view().sentence, u"Cancelled. No cleanup is needed"_s);
 }
 
 TEST_F(ScheduledRun, OnHoldItMissesItsStart)
@@ -134,7 +134,7 @@ TEST_F(ScheduledRun, OnHoldItMissesItsStart)
     ASSERT_TRUE(give(RunCommand::Pause));
     wake();
     EXPECT_TRUE(view().sentence.english().endsWith(u"was missed: the run was on hold"));
-    EXPECT_EQ(view().offers.front().title, u"Start now"_qs);
+    EXPECT_EQ(view().offers.front().title, u"Start now"_s);
 }
 
 TEST_F(ScheduledRun, AReleasedJournalStillWaitsWithTheLease)
@@ -143,7 +143,7 @@ TEST_F(ScheduledRun, AReleasedJournalStillWaitsWithTheLease)
     journal.clear();
     started.engine = EngineVersion::NeedsFacts;
     feed(started);
-    EXPECT_EQ(asked(), u"acquire-lease"_qs);
+    EXPECT_EQ(asked(), u"acquire-lease"_s);
     grantLease();
     look();
     EXPECT_EQ(view().phase, RunPhase::Running);

@@ -19,40 +19,40 @@ TEST(Admission, APlanWarningAndAnOutageNeedConsent)
 {
     procedure::Plan plan = test::cmPlan(3);
     plan.cutsUsersOff = true;
-    plan.warnings = {{u"note"_qs, Severity::Info, {}}, {u"risk"_qs, Severity::Warning, {}}};
+    plan.warnings = {{u"note"_s, Severity::Info, {}}, {u"risk"_s, Severity::Warning, {}}};
     const Admission admission = admissionOf(plan);
-    EXPECT_EQ(refusalOf(admission), u"warnings-not-accepted"_qs);
-    EXPECT_EQ(refusalOf(admission, {u"risk"_qs}, false), u"no-consent"_qs);
-    EXPECT_EQ(refusalOf(admission, {u"risk"_qs}), QString());
+    EXPECT_EQ(refusalOf(admission), u"warnings-not-accepted"_s);
+    EXPECT_EQ(refusalOf(admission, {u"risk"_s}, false), u"no-consent"_s);
+    EXPECT_EQ(refusalOf(admission, {u"risk"_s}), QString());
 }
 
 TEST(Admission, AnAcceptedOutageCoversASingleNodeButNotTheReverse)
 {
     procedure::Plan plan = test::cmPlan(1);
-    plan.warnings = {{u"single-node"_qs, Severity::Warning, {}}};
-    EXPECT_EQ(refusalOf(admissionOf(plan), {u"outage"_qs}), QString());
-    plan.warnings.front().id = u"outage"_qs;
-    EXPECT_EQ(refusalOf(admissionOf(plan), {u"single-node"_qs}), u"warnings-not-accepted"_qs);
+    plan.warnings = {{u"single-node"_s, Severity::Warning, {}}};
+    EXPECT_EQ(refusalOf(admissionOf(plan), {u"outage"_s}), QString());
+    plan.warnings.front().id = u"outage"_s;
+    EXPECT_EQ(refusalOf(admissionOf(plan), {u"single-node"_s}), u"warnings-not-accepted"_s);
 }
 
 TEST(Admission, AFailedWarningCheckIsListedOnceAndStopsNoScript)
 {
     procedure::CheckResult first;
-    first.id = u"clock"_qs;
+    first.id = u"clock"_s;
     first.severity = Severity::Warning;
     first.outcome = procedure::CheckOutcome::Failed;
-    first.text = u"node-1 is slow"_qs;
+    first.text = u"node-1 is slow"_s;
     procedure::CheckResult second = first;
-    second.text = u"node-2 is fast"_qs;
+    second.text = u"node-2 is fast"_s;
     procedure::Plan plan = test::cmPlan(3);
     plan.cutsUsersOff = false;
     const Admission admission = admissionOf(plan, {first, second});
     ASSERT_EQ(admission.consents.size(), 1U);
-    EXPECT_TRUE(admission.consents.front().text.english().contains(u"node-1 is slow"_qs));
-    EXPECT_TRUE(admission.consents.front().text.english().contains(u"node-2 is fast"_qs));
+    EXPECT_TRUE(admission.consents.front().text.english().contains(u"node-1 is slow"_s));
+    EXPECT_TRUE(admission.consents.front().text.english().contains(u"node-2 is fast"_s));
     EXPECT_EQ(refusalOf(admission), QString());
     second.severity = Severity::Error;
-    EXPECT_EQ(refusalOf(admissionOf(plan, {first, second})), u"checks-failed"_qs);
+    EXPECT_EQ(refusalOf(admissionOf(plan, {first, second})), u"checks-failed"_s);
 }
 
 TEST(Admission, APlanThatInstallsOnlyOnSomeOfItsNodesIsBlocked)
@@ -67,22 +67,22 @@ TEST(Admission, APlanThatInstallsOnlyOnSomeOfItsNodesIsBlocked)
     EXPECT_EQ(refusalOf(admit(plan, {}, {}).value()), QString());
     dropInstall(plan.order.front());
     const Admission partial = admit(plan, {}, {}).value();
-    ASSERT_EQ(refusalOf(partial), u"no-install-step"_qs);
+    ASSERT_EQ(refusalOf(partial), u"no-install-step"_s);
     EXPECT_TRUE(partial.blockers.front().message.english().contains(plan.order.front().value));
     std::ranges::for_each(plan.order, dropInstall);
-    EXPECT_EQ(refusalOf(admissionOf(plan)), u"no-install-step"_qs);
+    EXPECT_EQ(refusalOf(admissionOf(plan)), u"no-install-step"_s);
 }
 
 TEST(Admission, AViolationInTheSimulationBlocks)
 {
     procedure::Plan plan = test::cmPlan(3);
     procedure::PlanStep cordon = plan.steps[1];
-    cordon.id = StepId{u"9999"_qs};
+    cordon.id = StepId{u"9999"_s};
     cordon.act = act::Cordon{};
     cordon.when = procedure::When::Always;
     cordon.takesVoterAway = false;
     plan.steps.push_back(cordon);
-    EXPECT_EQ(refusalOf(admit(plan, {}, {}).value()), u"plan-unsafe"_qs);
+    EXPECT_EQ(refusalOf(admit(plan, {}, {}).value()), u"plan-unsafe"_s);
 }
 
 } // namespace

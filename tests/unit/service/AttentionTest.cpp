@@ -68,7 +68,7 @@ TEST(StoppedRun, AnOutageComesFirstAndIsAnErrorButTheSameStop)
     const Need calm = stoppedRunNeed(view, stop);
     stop.unserved = run::Unserved{};
     const Need urgent = stoppedRunNeed(view, stop);
-    EXPECT_EQ(urgent.title.english(), u"Users are not served. "_qs + calm.title.english());
+    EXPECT_EQ(urgent.title.english(), u"Users are not served. "_s + calm.title.english());
     EXPECT_EQ(urgent.severity, Severity::Error);
     EXPECT_EQ(eventOf(urgent), eventOf(calm));
 }

@@ -39,8 +39,8 @@ class ConnectForm : public testing::Test {
 protected:
     systems::DefinitionPtr define(const QByteArray& yaml, const char* functions = "mine() { :; }\n")
     {
-        folder.write(u"system.yaml"_qs, yaml);
-        folder.write(u"functions.d/own.sh"_qs, functions);
+        folder.write(u"system.yaml"_s, yaml);
+        folder.write(u"functions.d/own.sh"_s, functions);
         return systems::readDefinition(folder.path()).value();
     }
     std::string changeOf(const char* from, const char* to)
@@ -51,7 +51,7 @@ protected:
     }
     static systems::DefinitionPtr shipped(const QString& id)
     {
-        return systems::readDefinition(u":/quorate/systems/"_qs + id).value();
+        return systems::readDefinition(u":/quorate/systems/"_s + id).value();
     }
 
     test::TempDir folder;
@@ -105,7 +105,7 @@ TEST_F(ConnectForm, EveryOneCharacterEditThatNeedsAcceptanceIsInTheDifference)
 
 TEST_F(ConnectForm, AScriptThatMovesToAnotherFieldIsShownInFull)
 {
-    EXPECT_EQ(systems::differenceOf(u"a.check: |\n    halt"_qs, u"a.run: |\n    halt"_qs),
+    EXPECT_EQ(systems::differenceOf(u"a.check: |\n    halt"_s, u"a.run: |\n    halt"_s),
               u"- a.check: |\n+ a.run: |\n      halt");
 }
 
@@ -134,32 +134,32 @@ TEST_F(ConnectForm, ALabelNamesAFieldAndNeedsNoAcceptance)
 TEST_F(ConnectForm, AnErrorIsTracedToItsSetting)
 {
     const auto definition = define(kReviewed);
-    HostList list{.hosts = {u"a"_qs}};
+    HostList list{.hosts = {u"a"_s}};
     EXPECT_EQ(faultySetting(*definition, list), u"zone");
-    list.settings = {{u"zone"_qs, u"east"_qs}, {u"master"_qs, u"b"_qs}};
+    list.settings = {{u"zone"_s, u"east"_s}, {u"master"_s, u"b"_s}};
     EXPECT_EQ(faultySetting(*definition, list), u"master");
-    list.settings.erase(u"master"_qs);
+    list.settings.erase(u"master"_s);
     EXPECT_EQ(faultySetting(*definition, list), u"");
 }
 
 TEST_F(ConnectForm, AMajorityMustStayUpUnlessTheOperatorSaysOtherwise)
 {
     const auto definition = shipped(kAnyService);
-    HostList list{.hosts = hostsIn(u"a b c d"_qs),
-                  .settings = {{kUnitSetting, u"x"_qs}, {kHealthSetting, u"true"_qs}}};
+    HostList list{.hosts = hostsIn(u"a b c d"_s),
+                  .settings = {{kUnitSetting, u"x"_s}, {kHealthSetting, u"true"_s}}};
     EXPECT_EQ(checkedCluster(*definition, list).value().settings.at(kMinUpSetting), u"3");
-    list.settings[kMinUpSetting] = u"1"_qs;
+    list.settings[kMinUpSetting] = u"1"_s;
     EXPECT_EQ(checkedCluster(*definition, list).value().settings.at(kMinUpSetting), u"1");
-    list.settings[kMinUpSetting] = u"most"_qs;
+    list.settings[kMinUpSetting] = u"most"_s;
     EXPECT_EQ(faultySetting(*definition, list), kMinUpSetting);
 }
 
 TEST_F(ConnectForm, ServicesThatListenComeFirstAndOddNamesAreLeftOut)
 {
     const QJsonObject answer{
-        {u"ok"_qs, true},
-        {u"text"_qs, u"own||\nblind|b 1|? \n-x||\nx;y||\nmq|mq-server 1:3.1~rc1|5672 15672 \n"_qs}};
-    const RunningServices services = runningServicesIn({{u"services"_qs, answer}}).value();
+        {u"ok"_s, true},
+        {u"text"_s, u"own||\nblind|b 1|? \n-x||\nx;y||\nmq|mq-server 1:3.1~rc1|5672 15672 \n"_s}};
+    const RunningServices services = runningServicesIn({{u"services"_s, answer}}).value();
     QStringList rows;
     for (const RunningService& each : services) {
         rows << Text::join({each.unit, each.packageText(), each.portsText()}, "/").english();

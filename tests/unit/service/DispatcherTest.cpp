@@ -34,7 +34,7 @@ protected:
         const auto replace = [this, &process](const QString& former,
                                               const QString& text) -> Result<bool> {
             if (!process.canWrite) {
-                return fail(ErrorKind::Storage, u"store-failed"_qs, {});
+                return fail(ErrorKind::Storage, u"store-failed"_s, {});
             }
             return former == stored && !(stored = text).isEmpty();
         };
@@ -91,12 +91,12 @@ protected:
     {
         return {.id = id,
                 .kind = kind,
-                .cluster = ClusterId{u"c"_qs},
+                .cluster = ClusterId{u"c"_s},
                 .title = id,
                 .text = words,
                 .since = clock.now()};
     }
-    [[nodiscard]] Need lost() const { return need(Need::Kind::Quorum, u"c/lost"_qs); }
+    [[nodiscard]] Need lost() const { return need(Need::Kind::Quorum, u"c/lost"_s); }
 
     ManualClock clock;
     QString stored;
@@ -108,8 +108,8 @@ protected:
 
 TEST_F(Dispatching, AStoppedRunAlertsOnceMoreWhenItBecomesAnOutage)
 {
-    Process& watcher = start({u"a"_qs});
-    watcher.sees = {need(Need::Kind::Run, u"c/run/1"_qs)};
+    Process& watcher = start({u"a"_s});
+    watcher.sees = {need(Need::Kind::Run, u"c/run/1"_s)};
     for (const auto& [severity, sent] :
          {std::pair(Severity::Warning, "+c/run/1"), std::pair(Severity::Error, "+c/run/1"),
           std::pair(Severity::Warning, ""), std::pair(Severity::Error, "")}) {
@@ -121,7 +121,7 @@ TEST_F(Dispatching, AStoppedRunAlertsOnceMoreWhenItBecomesAnOutage)
 
 TEST_F(Dispatching, TroubleThatComesAndGoesIsOneAlertUntilItHasStayedAway)
 {
-    Process& monitor = start({u"a"_qs});
+    Process& monitor = start({u"a"_s});
     for (int flap = 0; flap < 10; ++flap) {
         monitor.sees = {lost()};
         pass(minutes(2));
@@ -137,9 +137,9 @@ TEST_F(Dispatching, TroubleThatComesAndGoesIsOneAlertUntilItHasStayedAway)
 
 TEST_F(Dispatching, APoolIsToldOfOnceAtEachThreshold)
 {
-    Process& monitor = start({u"a"_qs});
+    Process& monitor = start({u"a"_s});
     const auto at = [&](int inUse) {
-        monitor.sees = poolNeeds({{u"CAD"_qs, 10, inUse}}, ClusterId{u"c"_qs}, u"c"_qs);
+        monitor.sees = poolNeeds({{u"CAD"_s, 10, inUse}}, ClusterId{u"c"_s}, u"c"_s);
         pass(minutes(1));
         return take();
     };
@@ -155,47 +155,47 @@ TEST_F(Dispatching, APoolIsToldOfOnceAtEachThreshold)
 
 TEST_F(Dispatching, ARunThatWaitsAgainIsNewAlsoWhenItNeverStoppedWaiting)
 {
-    Process& monitor = start({u"a"_qs});
+    Process& monitor = start({u"a"_s});
     const auto waits = [&](const QString& why) {
-        monitor.sees = {need(Need::Kind::Run, u"c/run/1"_qs, why)};
+        monitor.sees = {need(Need::Kind::Run, u"c/run/1"_s, why)};
         pass(Seconds(5));
         return take();
     };
-    EXPECT_EQ(waits(u"node-1 is silent."_qs), "+c/run/1");
-    EXPECT_EQ(waits(u"node-2 is silent."_qs), "+c/run/1");
+    EXPECT_EQ(waits(u"node-1 is silent."_s), "+c/run/1");
+    EXPECT_EQ(waits(u"node-2 is silent."_s), "+c/run/1");
     monitor.sees = {};
     pass(Seconds(5));
-    EXPECT_EQ(waits(u"node-2 is silent."_qs), "+c/run/1") << "it was resumed, and has failed again";
+    EXPECT_EQ(waits(u"node-2 is silent."_s), "+c/run/1") << "it was resumed, and has failed again";
 }
 
 TEST_F(Dispatching, ACertificateIsToldOnceAtEachReminderOverRestartsToo)
 {
     const auto restartWith = [this](const QString& id) {
         clock.advance(hours(48));
-        Process& monitor = start({u"a"_qs});
+        Process& monitor = start({u"a"_s});
         monitor.sees = {need(Need::Kind::Certificate, id)};
         pass(minutes(1));
         monitor.isRunning = false;
         return take();
     };
-    EXPECT_EQ(restartWith(u"c/certificate/ab/30"_qs), "+c/certificate/ab/30");
-    EXPECT_EQ(restartWith(u"c/certificate/ab/30"_qs), "");
-    EXPECT_EQ(restartWith(u"c/certificate/ab/7"_qs), "+c/certificate/ab/7");
+    EXPECT_EQ(restartWith(u"c/certificate/ab/30"_s), "+c/certificate/ab/30");
+    EXPECT_EQ(restartWith(u"c/certificate/ab/30"_s), "");
+    EXPECT_EQ(restartWith(u"c/certificate/ab/7"_s), "+c/certificate/ab/7");
 }
 
 TEST_F(Dispatching, ANewerVersionResolvesNothingAndOnlyThoseWhoAskAreTold)
 {
-    start({u"b"_qs});
-    Process& monitor = start({u"a"_qs}, {.isWatcher = true, .reportsUpdates = true});
-    monitor.sees = {need(Need::Kind::Updates, u"c/updates/etcd/1.1/"_qs)};
+    start({u"b"_s});
+    Process& monitor = start({u"a"_s}, {.isWatcher = true, .reportsUpdates = true});
+    monitor.sees = {need(Need::Kind::Updates, u"c/updates/etcd/1.1/"_s)};
     pass(minutes(1));
-    monitor.sees = {need(Need::Kind::Updates, u"c/updates/etcd/1.2/"_qs)};
+    monitor.sees = {need(Need::Kind::Updates, u"c/updates/etcd/1.2/"_s)};
     pass(minutes(1));
     monitor.isRunning = false;
     pass(minutes(5));
     EXPECT_EQ(take(), "+c/updates/etcd/1.1/ +c/updates/etcd/1.2/");
     monitor.isRunning = true;
-    monitor.sees = {need(Need::Kind::Updates, u"c/updates/reboot"_qs)};
+    monitor.sees = {need(Need::Kind::Updates, u"c/updates/reboot"_s)};
     pass(minutes(1));
     EXPECT_EQ(take(), "+c/updates/reboot -c/updates/etcd/1.1/ -c/updates/etcd/1.2/");
     EXPECT_EQ(take("b"), "");
@@ -204,21 +204,21 @@ TEST_F(Dispatching, ANewerVersionResolvesNothingAndOnlyThoseWhoAskAreTold)
 TEST_F(Dispatching, AWindowThatSeesTheClusterDoesNotResolveABlindMonitorsAlert)
 {
     start({});
-    start({u"a"_qs}).sees = {need(Need::Kind::Access, u"c/ssh"_qs)};
+    start({u"a"_s}).sees = {need(Need::Kind::Access, u"c/ssh"_s)};
     pass(minutes(10));
     EXPECT_EQ(take(), "+c/ssh");
 }
 
 TEST_F(Dispatching, TheStopThatACommandCouldNotSendIsSentOnceByAMonitor)
 {
-    const Need stop = need(Need::Kind::Run, u"c/run/1"_qs);
-    Process& command = start({u"a"_qs}, {});
-    refusing = {u"a"_qs};
+    const Need stop = need(Need::Kind::Run, u"c/run/1"_s);
+    Process& command = start({u"a"_s}, {});
+    refusing = {u"a"_s};
     command.dispatcher->raise(stop);
     answer(command);
     command.dispatcher->leave();
     refusing.clear();
-    start({u"a"_qs, u"b"_qs}).sees = {stop};
+    start({u"a"_s, u"b"_s}).sees = {stop};
     pass(minutes(2));
     EXPECT_EQ(take(), "+c/run/1");
     EXPECT_EQ(take("b"), "+c/run/1");
@@ -226,8 +226,8 @@ TEST_F(Dispatching, TheStopThatACommandCouldNotSendIsSentOnceByAMonitor)
 
 TEST_F(Dispatching, ACorrectedChannelGetsWhatHasReachedNobody)
 {
-    Process& wrong = start({u"wrong"_qs});
-    refusing = {u"wrong"_qs};
+    Process& wrong = start({u"wrong"_s});
+    refusing = {u"wrong"_s};
     wrong.sees = {lost()};
     pass(minutes(1));
     wrong.sees = {};
@@ -237,7 +237,7 @@ TEST_F(Dispatching, ACorrectedChannelGetsWhatHasReachedNobody)
     const Process& window = start({});
     pass(Seconds(5));
     EXPECT_TRUE(window.dispatcher->state().isFailing);
-    start({u"a"_qs});
+    start({u"a"_s});
     pass(Seconds(10));
     EXPECT_EQ(take(), "+c/lost -c/lost");
     EXPECT_EQ(window.dispatcher->state(), DeliveryState{.owed = 1});
@@ -245,24 +245,24 @@ TEST_F(Dispatching, ACorrectedChannelGetsWhatHasReachedNobody)
 
 TEST_F(Dispatching, ALateResolutionSaysThatTheTroubleHasReturned)
 {
-    Process& monitor = start({u"a"_qs});
+    Process& monitor = start({u"a"_s});
     monitor.sees = {lost()};
     pass(minutes(1));
-    refusing = {u"a"_qs};
+    refusing = {u"a"_s};
     monitor.sees = {};
     pass(minutes(3));
     refusing.clear();
     monitor.sees = {lost()};
     pass(minutes(1));
-    ASSERT_EQ(got[u"a"_qs].size(), 3U);
-    EXPECT_TRUE(toJson(got[u"a"_qs].back()).contains("It has returned since."));
+    ASSERT_EQ(got[u"a"_s].size(), 3U);
+    EXPECT_TRUE(toJson(got[u"a"_s].back()).contains("It has returned since."));
     EXPECT_EQ(take(), "+c/lost +c/lost -c/lost");
 }
 
 TEST_F(Dispatching, WhatWasSentWithoutTheStoreIsNotRepeatedWhenItWorksAgain)
 {
-    Process& monitor = start({u"a"_qs});
-    start({u"b"_qs});
+    Process& monitor = start({u"a"_s});
+    start({u"b"_s});
     pass(Seconds(5));
     monitor.canWrite = false;
     monitor.sees = {lost()};
@@ -271,33 +271,33 @@ TEST_F(Dispatching, WhatWasSentWithoutTheStoreIsNotRepeatedWhenItWorksAgain)
     monitor.canWrite = true;
     pass(minutes(1));
     monitor.isRunning = false;
-    start({u"a"_qs});
+    start({u"a"_s});
     pass(minutes(2));
     EXPECT_EQ(take(), "-c/lost");
     EXPECT_EQ(take("b"), "+c/lost -c/lost");
-    EXPECT_EQ(warnings, QStringList{u"store-failed"_qs});
+    EXPECT_EQ(warnings, QStringList{u"store-failed"_s});
 }
 
 TEST_F(Dispatching, AFullOutboxDropsTheOldestAndSaysSo)
 {
     Outbox full;
     for (std::size_t number = 0; number < Outbox::kAlertsMax; ++number) {
-        const QString name = u"run-%1"_qs.arg(number);
+        const QString name = u"run-%1"_s.arg(number);
         full.alerts.push_back(
             {.key = name,
              .need = need(Need::Kind::RunEnded, name),
              .raisedAt = clock.now(),
-             .entries = {{u"gone"_qs, {}}, {u"a"_qs, {.got = OutboxEntry::Got::Alert}}}});
+             .entries = {{u"gone"_s, {}}, {u"a"_s, {.got = OutboxEntry::Got::Alert}}}});
     }
-    Process& monitor = start({u"a"_qs}, {.isWatcher = true}, full);
+    Process& monitor = start({u"a"_s}, {.isWatcher = true}, full);
     monitor.sees = {lost()};
     pass(Seconds(5));
-    ASSERT_GE(got[u"a"_qs].size(), 2U);
-    const QJsonObject notice = alertFacts(got[u"a"_qs].at(1));
-    EXPECT_EQ(notice[u"kind"], u"alerts-dropped"_qs);
+    ASSERT_GE(got[u"a"_s].size(), 2U);
+    const QJsonObject notice = alertFacts(got[u"a"_s].at(1));
+    EXPECT_EQ(notice[u"kind"], u"alerts-dropped"_s);
     EXPECT_TRUE(notice[u"text"].toString().contains(u"The oldest: run-0."));
     EXPECT_EQ(take(), "+c/lost +alerts-dropped");
-    EXPECT_EQ(warnings, QStringList{u"alert-dropped"_qs});
+    EXPECT_EQ(warnings, QStringList{u"alert-dropped"_s});
 
     clock.advance(Outbox::kOwedMax);
     pass(Seconds(5));
@@ -307,24 +307,24 @@ TEST_F(Dispatching, AFullOutboxDropsTheOldestAndSaysSo)
 
 TEST_F(Dispatching, WhatEarlierReleasesOnlyRememberedIsNotSentAgain)
 {
-    const Need stop = need(Need::Kind::Run, u"c/run/1"_qs, u"It failed."_qs);
+    const Need stop = need(Need::Kind::Run, u"c/run/1"_s, u"It failed."_s);
     Process& monitor =
-        start({u"a"_qs}, {.isWatcher = true},
-              legacyOutbox({}, uR"({"c/certificate/ab/30": "2027-01-01T00:00:00Z"})"_qs,
+        start({u"a"_s}, {.isWatcher = true},
+              legacyOutbox({}, uR"({"c/certificate/ab/30": "2027-01-01T00:00:00Z"})"_s,
                            eventOf(stop) + QString(64, u'0')));
-    monitor.sees = {stop, need(Need::Kind::Certificate, u"c/certificate/ab/30"_qs)};
+    monitor.sees = {stop, need(Need::Kind::Certificate, u"c/certificate/ab/30"_s)};
     pass(minutes(1));
     monitor.sees = {};
     pass(minutes(1));
-    ASSERT_EQ(got[u"a"_qs].size(), 1U);
-    EXPECT_EQ(got[u"a"_qs].front().key, legacyKey(stop));
+    ASSERT_EQ(got[u"a"_s].size(), 1U);
+    EXPECT_EQ(got[u"a"_s].front().key, legacyKey(stop));
     EXPECT_EQ(take(), "-c/run/1");
 }
 
 TEST_F(Dispatching, AnAttemptThatHangsIsFailingBeforeItsTimeIsUp)
 {
     const Process& window = start({});
-    Process& command = start({u"a"_qs}, {});
+    Process& command = start({u"a"_s}, {});
     command.dispatcher->raise(lost());
     pass(Seconds(10));
     EXPECT_FALSE(window.dispatcher->state().isFailing);
@@ -338,14 +338,14 @@ TEST_F(Dispatching, AnAttemptThatHangsIsFailingBeforeItsTimeIsUp)
 TEST_F(Dispatching, ADamagedOutboxIsReportedOnceAndWhatCanBeReadIsSent)
 {
     const QString owed = uR"({"key": "k", "need": {"id": "owed"}, "raisedAt": 9223372036854775807,
-        "entries": [{"channel": "a", "failures": 2147483647, "dueAt": -9223372036854775807}]})"_qs;
+        "entries": [{"channel": "a", "failures": 2147483647, "dueAt": -9223372036854775807}]})"_s;
     for (const QString& damaged :
-         {uR"({"alerts": [{)"_qs, u"[]"_qs, uR"({"alerts": 1})"_qs, QString(64, QChar(0)),
-          uR"({"alerts": [%1, %1]})"_qs.arg(owed),
-          uR"({"alerts": [null, {"key": "x"}, %1], "senders": [7]})"_qs.arg(owed)}) {
+         {uR"({"alerts": [{)"_s, u"[]"_s, uR"({"alerts": 1})"_s, QString(64, QChar(0)),
+          uR"({"alerts": [%1, %1]})"_s.arg(owed),
+          uR"({"alerts": [null, {"key": "x"}, %1], "senders": [7]})"_s.arg(owed)}) {
         processes.clear();
         stored = damaged;
-        start({u"a"_qs}).sees = {lost()};
+        start({u"a"_s}).sees = {lost()};
         const Process& window = start({});
         pass(minutes(1));
         EXPECT_EQ(take(),

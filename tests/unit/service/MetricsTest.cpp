@@ -29,11 +29,11 @@ StatusPtr measured(const ClusterStatus& status) { return std::make_shared<Cluste
 TEST(Metrics, FollowTheVerdict)
 {
     EXPECT_THAT(
-        metricLines({u"a"_qs, measured(fixtures::gatewayProd())}),
+        metricLines({u"a"_s, measured(fixtures::gatewayProd())}),
         IsSupersetOf({R"(quorate_serving{cluster="a"} 1)", R"(quorate_margin{cluster="a"} 1)",
                       R"(quorate_node_state{cluster="a",node="node-2",state="ready"} 1)"}));
     EXPECT_THAT(
-        metricLines({u"a"_qs, measured(fixtures::gatewayProdLost())}),
+        metricLines({u"a"_s, measured(fixtures::gatewayProdLost())}),
         IsSupersetOf({R"(quorate_serving{cluster="a"} 0)", R"(quorate_margin{cluster="a"} -1)"}));
 }
 
@@ -50,11 +50,11 @@ TEST(Metrics, WhatIsUnknownIsNoNumber)
 {
     const ClusterStatus status = fixtures::gatewayProdCutOff();
     const Board board{
-        .rows = {{.place = {.clusterId = status.identity.id.value, .endpoint = u"db:443"_qs}}}};
+        .rows = {{.place = {.clusterId = status.identity.id.value, .endpoint = u"db:443"_s}}}};
     const auto lines =
-        metricLines({.name = u"a"_qs,
+        metricLines({.name = u"a"_s,
                      .status = measured(status),
-                     .updates = {{.node = NodeId{u"node-1"_qs}, .problem = u"No index"_qs}},
+                     .updates = {{.node = NodeId{u"node-1"_s}, .problem = u"No index"_s}},
                      .backups = {{.complete = false}}},
                     board);
     EXPECT_THAT(
@@ -72,7 +72,7 @@ TEST(Metrics, ANameStaysALabelAndTheNewestBackupCounts)
         return product::Backup{.createdAt = TimePoint(Seconds(seconds)), .complete = isComplete};
     };
     EXPECT_THAT(
-        metricLines({.name = u"a\"\\\nb"_qs,
+        metricLines({.name = u"a\"\\\nb"_s,
                      .status = measured(fixtures::gatewayProd()),
                      .backups = {backup(1798700001, true), backup(1798700002, true),
                                  backup(1798700003, false)}}),

@@ -16,7 +16,7 @@ protected:
     }
 
     fixtures::FixtureUpgradeService upgrades;
-    fixtures::FailedUpgrade etcd{upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs};
+    fixtures::FailedUpgrade etcd{upgrades, u"etcd"_s, u"3.4.23"_s, u"3.5.16"_s};
     const TimePoint now = fixtures::sceneTime();
     OtherRun stored = *etcd.seenByColleague(false).otherRuns.front();
     std::optional<platform::Lease> lease;
@@ -34,30 +34,30 @@ TEST_F(OtherRuns, TheRecordHasTheCauseOfAStopButNoOutput)
 TEST_F(OtherRuns, WhatAHostSaysIsBoundedText)
 {
     QJsonObject object = toJson(stored.record);
-    object[u"by"] = u"\x1b[2J\n"_qs + QString(9000, u'x');
+    object[u"by"] = u"\x1b[2J\n"_s + QString(9000, u'x');
     object[u"step"] = 9999;
     const RunRecord record = runRecordFrom(QJsonDocument(object).toJson()).value();
     EXPECT_TRUE(record.epoch.by.startsWith(u"\\x1b"));
     EXPECT_LT(record.epoch.by.size(), 2 * kRecordTextMax);
     EXPECT_EQ(record.stepNumber, std::ssize(record.steps));
-    object[u"origin"] = u"../jobs"_qs;
+    object[u"origin"] = u"../jobs"_s;
     EXPECT_FALSE(runRecordFrom(QJsonDocument(object).toJson()).has_value());
 }
 
 TEST_F(OtherRuns, SilenceIsJudgedByTheRunsOwnLeaseWhateverItsClockSays)
 {
     stored.record.updatedAt -= std::chrono::hours(3);
-    lease = {u"anna@laptop, run 2f524a78, home 1"_qs, now, now + platform::kLeaseLife, {}};
-    EXPECT_EQ(stateAfter(80), u"running"_qs);
-    EXPECT_EQ(stateAfter(100), u"silent"_qs);
-    lease->owner = u"ben@desk, run 77"_qs;
-    EXPECT_EQ(stateAfter(0), u"silent"_qs);
+    lease = {u"anna@laptop, run 2f524a78, home 1"_s, now, now + platform::kLeaseLife, {}};
+    EXPECT_EQ(stateAfter(80), u"running"_s);
+    EXPECT_EQ(stateAfter(100), u"silent"_s);
+    lease->owner = u"ben@desk, run 77"_s;
+    EXPECT_EQ(stateAfter(0), u"silent"_s);
 }
 
 // A rollback or the operator may have done it since, and neither changes the record.
 TEST_F(OtherRuns, TheCleanupOfAnEndedRunIsNotCalledPending)
 {
-    stored.record.cleanup = {Text(u"keepalived is stopped"_qs)};
+    stored.record.cleanup = {Text(u"keepalived is stopped"_s)};
     stored.state = OtherRun::State::Stopped;
     EXPECT_TRUE(stored.detail().english().contains(u"Pending cleanup: keepalived"));
     stored.state = OtherRun::State::Ended;
@@ -67,8 +67,8 @@ TEST_F(OtherRuns, TheCleanupOfAnEndedRunIsNotCalledPending)
 TEST_F(OtherRuns, AScheduledRunRefusesNothingEvenOnceItIsMissed)
 {
     stored.record.scheduledFor = now;
-    EXPECT_EQ(stateAfter(500), u"scheduled"_qs);
-    EXPECT_EQ(stateAfter(700), u"missed"_qs);
+    EXPECT_EQ(stateAfter(500), u"scheduled"_s);
+    EXPECT_EQ(stateAfter(700), u"missed"_s);
     for (const int late : {0, 700}) {
         EXPECT_FALSE(otherRunRefusal(
             etcd.status(), std::make_shared<OtherRun>(judgeRun(stored, {}, now + Seconds(late)))));
@@ -92,7 +92,7 @@ TEST_F(OtherRuns, AFailedRunIsRolledBackOnceItsRollbackHasSucceeded)
     stored.record.endedAt = now;
     stored.record.phase = run::toString(run::RunPhase::Failed);
     RunRecord rollback = stored.record;
-    rollback.rollsBack = std::exchange(rollback.epoch.run, RunId{u"b4c4"_qs});
+    rollback.rollsBack = std::exchange(rollback.epoch.run, RunId{u"b4c4"_s});
     const auto state = [&] {
         const RunRecord read = runRecordFrom(QJsonDocument(toJson(rollback)).toJson()).value();
         return judgeRun(stored, lease, now, {{read, read.epoch}}).stateText().english();

@@ -26,7 +26,7 @@ public:
     {
         for (int number = 0; number < 6; ++number) {
             const int begin = between(10, kStormSeconds - 200);
-            m_problems.push_back({u"c/down/%1"_qs.arg(number), begin, begin + between(10, 200)});
+            m_problems.push_back({u"c/down/%1"_s.arg(number), begin, begin + between(10, 200)});
         }
         for (std::size_t index = 0; index < kSimulatedChannels.size(); ++index) {
             Receiver& receiver = m_receivers[QLatin1String(kSimulatedChannels.at(index))];
@@ -34,9 +34,9 @@ public:
         }
         // The first has no channel, like a window with the default settings.
         m_slots = {{},
-                   {.channels = {u"command-a"_qs}},
-                   {.channels = {u"command-a"_qs, u"webhook-b"_qs}},
-                   {.channels = {oneIn(2) ? u"webhook-b"_qs : u"command-a"_qs, u"webhook-c"_qs}}};
+                   {.channels = {u"command-a"_s}},
+                   {.channels = {u"command-a"_s, u"webhook-b"_s}},
+                   {.channels = {oneIn(2) ? u"webhook-b"_s : u"command-a"_s, u"webhook-c"_s}}};
     }
 
     /// Returns the broken promises.
@@ -108,7 +108,7 @@ private:
     {
         if (!isKept) {
             m_broken.append(
-                u"%1 (%2 to %3, at %4 s)"_qs.arg(QLatin1String(promise), problem, channel)
+                u"%1 (%2 to %3, at %4 s)"_s.arg(QLatin1String(promise), problem, channel)
                     .arg(m_second));
         }
     }
@@ -222,7 +222,7 @@ private:
                 problem.seenAt = problem.seenAt.value_or(m_second);
                 slot.sees.push_back({.id = problem.id,
                                      .kind = Need::Kind::Node,
-                                     .cluster = ClusterId{u"c"_qs},
+                                     .cluster = ClusterId{u"c"_s},
                                      .text = slot.channels.join(u' '),
                                      .since = timeAt(problem.begin)});
             }

@@ -15,8 +15,8 @@ using test::waitFor;
 
 Result<Observation> observed(const QByteArray& json)
 {
-    return observationFrom(QJsonDocument::fromJson(json).object(), {.bootId = u"boot"_qs},
-                           {u"a"_qs}, {{.id = {u"a"_qs}}});
+    return observationFrom(QJsonDocument::fromJson(json).object(), {.bootId = u"boot"_s}, {u"a"_s},
+                           {{.id = {u"a"_s}}});
 }
 
 TEST(Observations, AreValidatedStrictly)
@@ -41,7 +41,7 @@ TEST(Observations, CountVotersThatWereNotListed)
 TEST(JobStatus, NoResultAndNoProcessIsUnknown)
 {
     for (const char* report : {"same-boot gone -\n", "rebooted gone -\n"}) {
-        EXPECT_EQ(jobStatusFrom(report, {}).value().error.value_or(Error{}).code, u"job-lost"_qs);
+        EXPECT_EQ(jobStatusFrom(report, {}).value().error.value_or(Error{}).code, u"job-lost"_s);
     }
     EXPECT_EQ(jobStatusFrom("", {}).error().kind, ErrorKind::Protocol);
 }
@@ -70,9 +70,9 @@ TEST(JobStatus, AFailedPackageScriptIsQuoted)
 TEST(JobStatus, AMissingDependencyIsQuoted)
 {
     for (const QString& cause :
-         {u"The following packages have unmet dependencies:\n a : Depends: libb\n"_qs,
-          u"error: Failed dependencies:\n\tlibb is needed by a\n"_qs}) {
-        EXPECT_THAT(ssh::failureExcerpt(cause + u"a summary\nof two lines\n"_qs, 2).toStdString(),
+         {u"The following packages have unmet dependencies:\n a : Depends: libb\n"_s,
+          u"error: Failed dependencies:\n\tlibb is needed by a\n"_s}) {
+        EXPECT_THAT(ssh::failureExcerpt(cause + u"a summary\nof two lines\n"_s, 2).toStdString(),
                     testing::HasSubstr("libb"));
     }
 }
@@ -129,15 +129,15 @@ TEST_F(LocalHosts, APollReportsTheHashOfTheMachineId)
 
 TEST_F(LocalHosts, APollKeepsOutputErrorsAndStatusApart)
 {
-    const QString value = u"it's $(touch \"$HOST/ran\") `x` \\ \n\"ü\""_qs;
+    const QString value = u"it's $(touch \"$HOST/ran\") `x` \\ \n\"ü\""_s;
     const auto platform = open(
         definitionText(
             "settings: [{id: my-text, title: T}]", "{ready: true, version: \"1.0\"}",
             R"(a: {run: 'printf %s "$my_text"; echo oops >&2; exit 3'}, b: {run: 'yes'}, c: {run: 'if'}, d: {run: 'cat'})"),
-        {{u"my-text"_qs, value}});
+        {{u"my-text"_s, value}});
     const Trial trial = waitFor(platform->offered<Trials>().value()->trial(a)).value();
     EXPECT_EQ(trial.answers[u"a"][u"text"].toString(), value);
-    EXPECT_EQ(trial.answers[u"a"][u"error"].toString(), u"oops"_qs);
+    EXPECT_EQ(trial.answers[u"a"][u"error"].toString(), u"oops"_s);
     EXPECT_EQ(trial.answers[u"a"][u"status"].toInt(), 3);
     EXPECT_TRUE(trial.answers[u"b"][u"status"].isNull());
     EXPECT_FALSE(trial.answers[u"c"][u"ok"].toBool());

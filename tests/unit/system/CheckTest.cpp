@@ -52,8 +52,8 @@ protected:
             EXPECT_TRUE(yaml.contains(from)) << from;
             yaml.replace(from, to);
         }
-        folder.write(u"system.yaml"_qs, yaml);
-        return report(folder.path(), folder.path(u"tests"_qs));
+        folder.write(u"system.yaml"_s, yaml);
+        return report(folder.path(), folder.path(u"tests"_s));
     }
 
     void expectReported(const Edits& edits, std::initializer_list<const char*> messages)
@@ -70,7 +70,7 @@ protected:
 
 TEST_F(SystemCheck, ShippedDefinitionsHaveNoMistakesAndMatchTheirRecordings)
 {
-    const QDir recordings(test::sourcePath(u"tests/recordings"_qs));
+    const QDir recordings(test::sourcePath(u"tests/recordings"_s));
     QStringList replayed;
     for (const auto& [id, shipped] : definitionFolders(folder.path())) {
         EXPECT_EQ(report(shipped, recordings.filePath(id)), "");
@@ -79,7 +79,7 @@ TEST_F(SystemCheck, ShippedDefinitionsHaveNoMistakesAndMatchTheirRecordings)
             replayed.append(id);
         }
     }
-    EXPECT_THAT(replayed, testing::Contains(u"etcd"_qs));
+    EXPECT_THAT(replayed, testing::Contains(u"etcd"_s));
     EXPECT_EQ(replayed, recordings.entryList(QDir::Dirs | QDir::NoDotAndDotDot));
 }
 
@@ -87,9 +87,8 @@ TEST_F(SystemCheck, ShippedDefinitionsHaveNoMistakesAndMatchTheirRecordings)
 TEST(ShippedStarts, AreCheckedForACrash)
 {
     for (const char* id : {"etcd", "galera", "keepalived", "kubeadm", "patroni", "service"}) {
-        const auto definition =
-            readDefinition(u":/quorate/systems/"_qs + QLatin1String(id)).value();
-        EXPECT_TRUE(definition->actions.contains(u"start-stopped"_qs)) << id;
+        const auto definition = readDefinition(u":/quorate/systems/"_s + QLatin1String(id)).value();
+        EXPECT_TRUE(definition->actions.contains(u"start-stopped"_s)) << id;
         for (const auto& [name, action] : definition->actions) {
             if (name.startsWith(u"start-")) {
                 EXPECT_TRUE(unlinked(action.check.text).first.contains(u"service_stays_up"))
@@ -120,26 +119,26 @@ TEST_F(SystemCheck, NoShippedCleanupTaskCallsAServiceStopped)
 
 TEST_F(SystemCheck, TheTemplateHasNoMistakes)
 {
-    EXPECT_EQ(report(createDefinition(folder.path(), u"own"_qs, {}).value(), folder.path()), "");
+    EXPECT_EQ(report(createDefinition(folder.path(), u"own"_s, {}).value(), folder.path()), "");
     EXPECT_EQ(english(outcome.notes), QStringList());
 }
 
 TEST_F(SystemCheck, FurtherShellFilesAreCheckedAndCopied)
 {
-    folder.write(u"functions.sh"_qs, "first() { purge; }\n");
-    folder.write(u"functions.d/spool.sh"_qs, "purge() {\n  rm -r \"$spool\"/*\n}\n");
+    folder.write(u"functions.sh"_s, "first() { purge; }\n");
+    folder.write(u"functions.d/spool.sh"_s, "purge() {\n  rm -r \"$spool\"/*\n}\n");
     EXPECT_THAT(reportWith({{"SCRIPT", "first"}}),
                 testing::HasSubstr("functions.d/spool.sh:2:1: $spool"));
-    const QString copy = createDefinition(folder.path(), u"copy"_qs, folder.path()).value();
+    const QString copy = createDefinition(folder.path(), u"copy"_s, folder.path()).value();
     EXPECT_EQ(readFunctions(copy).value().back().name, u"functions.d/spool.sh");
     const QByteArray digest = readDefinition(folder.path()).value()->digest;
-    folder.write(u"functions.d/spool.sh"_qs, "purge() { :; }\n");
+    folder.write(u"functions.d/spool.sh"_s, "purge() { :; }\n");
     EXPECT_NE(readDefinition(folder.path()).value()->digest, digest);
 }
 
 TEST_F(SystemCheck, NamesOfTheLibraryAreOnlyNoted)
 {
-    folder.write(u"functions.sh"_qs,
+    folder.write(u"functions.sh"_s,
                  "# check_exec\nfirst() { check_space; has_systemd; }\ncheck_space() { :; }\n");
     EXPECT_EQ(reportWith({{"SCRIPT", "first; check_space; have ls; echo 'host_ports'\n"
                                      "      die() { exit 1; }\n      path_chain /"}}),
@@ -157,13 +156,13 @@ TEST_F(SystemCheck, NamesOfTheLibraryAreOnlyNoted)
 
 TEST_F(SystemCheck, WithoutAProgramTheSecuredSettingsCountOnlyWhileNothingIsFound)
 {
-    ASSERT_TRUE(QDir().mkpath(folder.path(u"tests"_qs)));
-    folder.write(u"tests/running.yaml"_qs, R"yaml(node: host-1
+    ASSERT_TRUE(QDir().mkpath(folder.path(u"tests"_s)));
+    folder.write(u"tests/running.yaml"_s, R"yaml(node: host-1
 discover:
   answers: {own: {text: dir=/now}, secured: {text: data-dir=/then}}
   expect: {found: true, settings: {data-dir: /now}}
 )yaml");
-    folder.write(u"tests/stopped.yaml"_qs, R"yaml(node: host-1
+    folder.write(u"tests/stopped.yaml"_s, R"yaml(node: host-1
 discover:
   answers: {own: {}, secured: {text: data-dir=/then}}
   expect: {found: false, settings: {data-dir: /then}}
@@ -199,8 +198,8 @@ TEST_F(SystemCheck, LookAlikesAreNotMistakes)
 
 TEST_F(SystemCheck, ReportsTheErrorsOfAllFilesAtOnce)
 {
-    folder.write(u"a.yaml"_qs, "format: 1\nid: a\nsystem: queue\ncolour: red\n"
-                               "steps: [{once: {steps: [{do: hop}, {do: skip}]}}]");
+    folder.write(u"a.yaml"_s, "format: 1\nid: a\nsystem: queue\ncolour: red\n"
+                              "steps: [{once: {steps: [{do: hop}, {do: skip}]}}]");
     expectReported({{"title:", "name:"},
                     {"as: pairs", "as: pears"},
                     {"select(", "choose("},
@@ -214,7 +213,7 @@ TEST_F(SystemCheck, ReportsTheErrorsOfAllFilesAtOnce)
 
 TEST_F(SystemCheck, FindsMistakesInScripts)
 {
-    folder.write(u"functions.sh"_qs, "# Mixed line ends\rpurge() {\r\n  rm -r \"$spool\"/*\n}\n");
+    folder.write(u"functions.sh"_s, "# Mixed line ends\rpurge() {\r\n  rm -r \"$spool\"/*\n}\n");
     expectReported(
         {{"SCRIPT",
           R"(echo "it's $data_dri" $data-dir $UNIT $backup ${node//a/b}; [[ a ]]; [ a == b ]; purge; service_chek)"},
@@ -264,7 +263,7 @@ TEST_F(SystemCheck, ComparesFlagsWithCommands)
 
 TEST_F(SystemCheck, FindsMistakesInProcedures)
 {
-    folder.write(u"a.yaml"_qs, R"(format: 1
+    folder.write(u"a.yaml"_s, R"(format: 1
 id: a
 title: A
 system: queue
@@ -287,14 +286,14 @@ steps:
 
 TEST_F(SystemCheck, ReplaysRecordings)
 {
-    folder.write(u"tests/head.yaml"_qs, R"(discover:
+    folder.write(u"tests/head.yaml"_s, R"(discover:
   answers: {process: {text: unit=found}}
   expect: {settings: {unit: found}, problems: []}
 poll:
   answers: {state: {text: "mode=head\nversion=3.10"}, service: {text: ActiveState=active}}
   expect: {verdict: ready, version: 3.10, leader: True, roles: [], services: [{id: found}]}
 )");
-    folder.write(u"tests/stopped.yaml"_qs, R"(like: head
+    folder.write(u"tests/stopped.yaml"_s, R"(like: head
 settings: {unit: given}
 poll:
   answers: {service: {text: ActiveState=failed}}
@@ -303,10 +302,10 @@ poll:
     EXPECT_EQ(reportWith({}), "");
     EXPECT_EQ(outcome.recordings, 2);
 
-    folder.write(u"tests/loop.yaml"_qs, "like: loop");
-    folder.write(u"tests/idle.yaml"_qs, "like: head");
-    folder.write(u"tests/field.yaml"_qs, "poll: {expect: {erors: []}}");
-    folder.write(u"tests/answer.yaml"_qs,
+    folder.write(u"tests/loop.yaml"_s, "like: loop");
+    folder.write(u"tests/idle.yaml"_s, "like: head");
+    folder.write(u"tests/field.yaml"_s, "poll: {expect: {erors: []}}");
+    folder.write(u"tests/answer.yaml"_s,
                  "poll: {answers: {old: {}}, expect: {verdict: not-ready}}");
     expectReported(
         {{".mode != null", "false"}, {"\"tail\"", "\"head\""}},

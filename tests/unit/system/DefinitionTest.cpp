@@ -10,7 +10,7 @@ namespace {
 
 QString errorIn(const QByteArray& yaml)
 {
-    const auto read = systems::parseDefinition(yaml, u"s.yaml"_qs);
+    const auto read = systems::parseDefinition(yaml, u"s.yaml"_s);
     return read ? QString() : read.error().message.english();
 }
 
@@ -18,10 +18,9 @@ TEST(Definition, AnActionIsDisruptiveAndNotRepeatableUnlessItSaysOtherwise)
 {
     const auto definition =
         definitionOf(definitionText("actions: {plain: {run: x}, gate: {check: y}}"));
-    EXPECT_EQ(definition->actions.at(u"plain"_qs).traits(),
-              (QStringList{u"job"_qs, u"takes-node-away"_qs}));
-    EXPECT_EQ(definition->actions.at(u"gate"_qs).traits(),
-              (QStringList{u"job"_qs, u"repeatable"_qs}));
+    EXPECT_EQ(definition->actions.at(u"plain"_s).traits(),
+              (QStringList{u"job"_s, u"takes-node-away"_s}));
+    EXPECT_EQ(definition->actions.at(u"gate"_s).traits(), (QStringList{u"job"_s, u"repeatable"_s}));
 }
 
 TEST(Definition, ErrorsNameLineColumnAndField)
@@ -82,28 +81,28 @@ actions:
       - {url: '/a?b=$c', body: "it's \"x\"\n\\ é", headers: {X-A: 'null'}, sign-in: false}
       - {url: /b, until: '.json.a == "#: b"', timeout: 2 min, set: {x: '.json | length'}}
 )"));
-    const auto requests = systems::requestsOf(definition->actions.at(u"a"_qs).run).value();
+    const auto requests = systems::requestsOf(definition->actions.at(u"a"_s).run).value();
     ASSERT_EQ(requests.size(), 2U);
-    EXPECT_EQ(requests[0].url, u"/a?b=$c"_qs);
-    EXPECT_EQ(requests[0].body, u"it's \"x\"\n\\ é"_qs);
-    EXPECT_EQ(requests[0].headers.at(u"X-A"_qs), u"null"_qs);
+    EXPECT_EQ(requests[0].url, u"/a?b=$c"_s);
+    EXPECT_EQ(requests[0].body, u"it's \"x\"\n\\ é"_s);
+    EXPECT_EQ(requests[0].headers.at(u"X-A"_s), u"null"_s);
     EXPECT_FALSE(requests[0].signsIn);
-    EXPECT_EQ(requests[1].until, u".json.a == \"#: b\""_qs);
+    EXPECT_EQ(requests[1].until, u".json.a == \"#: b\""_s);
     EXPECT_EQ(requests[1].timeout, Seconds(120));
-    EXPECT_EQ(requests[1].set.at(u"x"_qs), u".json | length"_qs);
+    EXPECT_EQ(requests[1].set.at(u"x"_s), u".json | length"_s);
 }
 
 TEST(Definition, ShippedOnesTheTemplateAndACopyLoadWithTheirProcedures)
 {
     const QTemporaryDir home;
-    ASSERT_TRUE(systems::createDefinition(home.path(), u"own"_qs, {}).has_value());
-    ASSERT_TRUE(systems::createDefinition(home.path(), u"copy"_qs,
-                                          systems::definitionFolders(home.path()).at(u"etcd"_qs))
+    ASSERT_TRUE(systems::createDefinition(home.path(), u"own"_s, {}).has_value());
+    ASSERT_TRUE(systems::createDefinition(home.path(), u"copy"_s,
+                                          systems::definitionFolders(home.path()).at(u"etcd"_s))
                     .has_value());
-    EXPECT_EQ(systems::createDefinition(home.path(), u"own"_qs, {}).error().code,
-              u"system-exists"_qs);
-    EXPECT_EQ(systems::createDefinition(home.path(), u"../x"_qs, {}).error().code,
-              u"bad-system-id"_qs);
+    EXPECT_EQ(systems::createDefinition(home.path(), u"own"_s, {}).error().code,
+              u"system-exists"_s);
+    EXPECT_EQ(systems::createDefinition(home.path(), u"../x"_s, {}).error().code,
+              u"bad-system-id"_s);
     const auto folders = systems::definitionFolders(home.path());
     EXPECT_GE(folders.size(), 4U);
     for (const auto& [id, folder] : folders) {
@@ -124,9 +123,9 @@ TEST(Definition, ShippedOnesTheTemplateAndACopyLoadWithTheirProcedures)
 TEST(Definition, AProcedureBesideItMustNameIt)
 {
     const QTemporaryDir home;
-    const QString folder = systems::createDefinition(home.path(), u"own"_qs, {}).value();
+    const QString folder = systems::createDefinition(home.path(), u"own"_s, {}).value();
     const auto errorWith = [&folder](const QByteArray& yaml) {
-        QFile file(folder + u"/a.yaml"_qs);
+        QFile file(folder + u"/a.yaml"_s);
         EXPECT_TRUE(file.open(QIODevice::WriteOnly) && file.write(yaml) > 0 && file.flush());
         const auto read = systems::readProcedures(*systems::readDefinition(folder).value()).front();
         return read ? std::string() : read.error().message.english().toStdString();
@@ -140,14 +139,14 @@ TEST(Definition, AProcedureBesideItMustNameIt)
 
 TEST(Definition, TheSchemaHasTheFieldsOfTheLoader)
 {
-    QFile file(test::sourcePath(u"resources/systems/system.schema.json"_qs));
+    QFile file(test::sourcePath(u"resources/systems/system.schema.json"_s));
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     const QJsonObject schema = QJsonDocument::fromJson(file.readAll()).object();
     const auto expectFields = [](const QJsonValue& part, const QByteArray& yaml) {
         QStringList fields = errorIn(QByteArray(yaml).replace("format: 1", "format: 2"))
-                                 .section(u"expected "_qs, 1)
-                                 .replace(u" or "_qs, u", "_qs)
-                                 .split(u", "_qs);
+                                 .section(u"expected "_s, 1)
+                                 .replace(u" or "_s, u", "_s)
+                                 .split(u", "_s);
         fields.sort();
         EXPECT_EQ(part[u"properties"].toObject().keys(), fields) << yaml.toStdString();
     };

@@ -37,7 +37,7 @@ protected:
                 "ssh: {shell: none}\nsettings: [{id: api, title: A}]\n"
                 R"(actions: {stop-service: {request: {url: "$api/stop/$service", method: POST, body: '{"s": "$service"}'}}})",
                 "{ready: .a.ok, version: .a.json.v}", R"(a: {request: {url: "$api/health"}})"),
-            {{u"api"_qs, u"http://127.0.0.1:%1"_qs.arg(server.serverPort())}});
+            {{u"api"_s, u"http://127.0.0.1:%1"_s.arg(server.serverPort())}});
     }
 
     QTcpServer server;
@@ -49,7 +49,7 @@ protected:
 TEST_F(Direct, ASystemCanBePolledByRequestsAlone)
 {
     const auto platform = openApi();
-    EXPECT_EQ(waitFor(platform->observe(a, {})).value().self.version.toString(), u"9.1R18"_qs);
+    EXPECT_EQ(waitFor(platform->observe(a, {})).value().self.version.toString(), u"9.1R18"_s);
     response.replace("200", "503");
     EXPECT_EQ(waitFor(platform->observe(a, {})).value().self.state, NodeState::NotReady);
     server.close();
@@ -60,7 +60,7 @@ TEST_F(Direct, ASystemCanBePolledByRequestsAlone)
 
 TEST_F(Direct, ValuesStayTextInARequest)
 {
-    EXPECT_EQ(carryOut(*openApi(), act::StopService{u"a\"b?$node"_qs}).state,
+    EXPECT_EQ(carryOut(*openApi(), act::StopService{u"a\"b?$node"_s}).state,
               OperationStatus::State::Succeeded);
     EXPECT_THAT(received.toStdString(), testing::StartsWith("POST /stop/a%22b%3F"));
     EXPECT_THAT(received.toStdString(), testing::EndsWith(R"({"s": "a\"b?$node"})"));
@@ -69,13 +69,13 @@ TEST_F(Direct, ValuesStayTextInARequest)
 TEST_F(Direct, ARequestWithoutAResponseIsUnknownAndIsNotSentAgain)
 {
     response.clear();
-    const act::StopService stop{u"web"_qs};
+    const act::StopService stop{u"web"_s};
     const auto platform = openApi();
     for (int again = 0; again < 2; ++again) {
-        EXPECT_EQ(codeOf(carryOut(*platform, stop)), u"job-lost"_qs);
+        EXPECT_EQ(codeOf(carryOut(*platform, stop)), u"job-lost"_s);
     }
     const auto restarted = openApi();
-    EXPECT_EQ(waitFor(restarted->probe({a}, stop, {u"run/1"_qs}, {}, {})), ProbeOutcome::Failed);
+    EXPECT_EQ(waitFor(restarted->probe({a}, stop, {u"run/1"_s}, {}, {})), ProbeOutcome::Failed);
     EXPECT_EQ(received.count("POST"), 1);
 }
 
@@ -90,7 +90,7 @@ QByteArray definitionWithProbe(const QByteArray& instruction)
 void collectProbe(Platform& platform, Attempts& attempts, bool isLast = false)
 {
     std::ranges::copy(
-        waitFor(platform.offered<ClientProbes>().value()->collect({u"a"_qs}, isLast)).value(),
+        waitFor(platform.offered<ClientProbes>().value()->collect({u"a"_s}, isLast)).value(),
         std::back_inserter(attempts));
 }
 
@@ -115,7 +115,7 @@ TEST_F(Direct, AnInterruptionLastsUntilARequestIsAnswered)
         collectProbe(*platform, attempts);
     }
     EXPECT_EQ(refusedMs(attempts), 700 + 500 + 700);
-    EXPECT_EQ(attempts.at(1).reason.english(), u"HTTP status 503"_qs);
+    EXPECT_EQ(attempts.at(1).reason.english(), u"HTTP status 503"_s);
 }
 
 TEST_F(LocalHosts, AnInterruptionLastsUntilAProbeScriptIsAnswered)
@@ -181,11 +181,10 @@ TEST_F(Direct, BareCommandsAreSentAsTheyAreAndTakeOnlyPlainValues)
         open(definitionText("ssh: {shell: bare}\nactions: {stop-service: {run: 'touch "
                             "$HOST/$service', check: 'test -e $HOST/$service'}}",
                             "{ready: true, version: .a.text}", "a: {run: 'printf 2.11'}"));
-    EXPECT_EQ(waitFor(platform->observe(a, {})).value().self.version.toString(), u"2.11"_qs);
-    EXPECT_EQ(carryOut(*platform, act::StopService{u"web"_qs}).state,
+    EXPECT_EQ(waitFor(platform->observe(a, {})).value().self.version.toString(), u"2.11"_s);
+    EXPECT_EQ(carryOut(*platform, act::StopService{u"web"_s}).state,
               OperationStatus::State::Succeeded);
-    EXPECT_EQ(codeOf(carryOut(*platform, act::StopService{u"x y"_qs}, u"2"_qs)),
-              u"command-failed"_qs);
+    EXPECT_EQ(codeOf(carryOut(*platform, act::StopService{u"x y"_s}, u"2"_s)), u"command-failed"_s);
     EXPECT_FALSE(QFile::exists(path("a/x")));
 }
 

@@ -20,8 +20,8 @@ protected:
 TEST_F(FormatTwo, AMisspeltVariableStopsTheScriptButNotInFormatOne)
 {
     const QByteArray action = "actions: {resume: {run: 'echo /var/$prot/'}}";
-    EXPECT_EQ(codeOf(carryOut(*open(with(action)), act::Resume{})), u"command-failed"_qs);
-    EXPECT_EQ(carryOut(*open(definitionText(action)), act::Resume{}, u"2"_qs).state,
+    EXPECT_EQ(codeOf(carryOut(*open(with(action)), act::Resume{})), u"command-failed"_s);
+    EXPECT_EQ(carryOut(*open(definitionText(action)), act::Resume{}, u"2"_s).state,
               OperationStatus::State::Succeeded);
 }
 
@@ -32,10 +32,10 @@ TEST_F(FormatTwo, AScriptCarriesOnlyTheFunctionsThatItCalls)
         "# x\nouter() {\n  # not spare\n  inner\n}\ninner() { echo 1; }\nspare() (\n  :\n)\n";
     const auto first = systems::parseDefinition(yaml, {}, {{.text = functions}});
     ASSERT_TRUE(first.has_value());
-    const auto [script, used] = systems::unlinked(first->actions.at(u"go"_qs).run.text);
-    EXPECT_EQ(script, u"outer"_qs);
+    const auto [script, used] = systems::unlinked(first->actions.at(u"go"_s).run.text);
+    EXPECT_EQ(script, u"outer"_s);
     EXPECT_EQ(used,
-              QStringList({u"outer() {\n  # not spare\n  inner\n}"_qs, u"inner() { echo 1; }"_qs}));
+              QStringList({u"outer() {\n  # not spare\n  inner\n}"_s, u"inner() { echo 1; }"_s}));
     EXPECT_TRUE(systems::commandsText(*first).contains(u"inner() { echo 1; }"));
     EXPECT_NE(
         systems::parseDefinition(yaml, {}, {{.text = QByteArray(functions).replace('1', '2')}})
@@ -43,14 +43,14 @@ TEST_F(FormatTwo, AScriptCarriesOnlyTheFunctionsThatItCalls)
             .digest,
         first->digest);
     const auto stray =
-        systems::parseDefinition(yaml, {}, {{u"functions.sh"_qs, functions + "echo stray\n"}});
+        systems::parseDefinition(yaml, {}, {{u"functions.sh"_s, functions + "echo stray\n"}});
     ASSERT_FALSE(stray.has_value());
     EXPECT_TRUE(stray.error().message.english().contains(u"functions.sh:10:1"));
 }
 
 TEST_F(FormatTwo, TheShippedLibraryIsReadWhole)
 {
-    const auto files = QDir(u":/quorate/standard"_qs).entryInfoList({u"*.sh"_qs});
+    const auto files = QDir(u":/quorate/standard"_s).entryInfoList({u"*.sh"_s});
     ASSERT_FALSE(files.isEmpty());
     for (const QFileInfo& file : files) {
         procedure::yaml::Report report;
@@ -74,15 +74,15 @@ protected:
         const auto platform = open(
             polling("c: {from: a}, b: {from: a}, z: {run: echo own}, a: {run: '" + script + "'}"));
         const Trial trial = test::waitFor(platform->offered<Trials>().value()->trial(a)).value();
-        EXPECT_EQ(trial.answers.keys(), QStringList({u"a"_qs, u"b"_qs, u"c"_qs, u"z"_qs}));
-        EXPECT_EQ(trial.answers[u"z"][u"text"].toString(), u"own\n"_qs);
+        EXPECT_EQ(trial.answers.keys(), QStringList({u"a"_s, u"b"_s, u"c"_s, u"z"_s}));
+        EXPECT_EQ(trial.answers[u"z"][u"text"].toString(), u"own\n"_s);
         QStringList all;
-        for (const QString& name : {u"a"_qs, u"b"_qs, u"c"_qs}) {
+        for (const QString& name : {u"a"_s, u"b"_s, u"c"_s}) {
             const QJsonValue answer = trial.answers[name];
             const int status = answer[u"status"].toInt(-1);
             EXPECT_EQ(answer[u"ok"].toBool(), status == 0);
-            all.append(u"%1|%2|%3"_qs.arg(QString::number(status), answer[u"text"].toString(),
-                                          answer[u"error"].toString()));
+            all.append(u"%1|%2|%3"_s.arg(QString::number(status), answer[u"text"].toString(),
+                                         answer[u"error"].toString()));
         }
         return all;
     }
@@ -92,32 +92,32 @@ TEST_F(SharedAnswers, EachHasItsOwnStatusTextAndError)
 {
     EXPECT_EQ(printedBy("echo 1; echo x >&2; next_answer 3 c; printf 2; next_answer 0 b; "
                         "echo y >&2; exit 4"),
-              QStringList({u"3|1\n|x"_qs, u"4||y"_qs, u"0|2|"_qs}));
+              QStringList({u"3|1\n|x"_s, u"4||y"_s, u"0|2|"_s}));
 }
 
 TEST_F(SharedAnswers, OneThatIsNotReachedEndsAsTheScriptDid)
 {
     EXPECT_EQ(printedBy("echo x >&2; next_answer 0 b; printf 2; die y"),
-              QStringList({u"0||x"_qs, u"1|2|y"_qs, u"1||y"_qs}));
+              QStringList({u"0||x"_s, u"1|2|y"_s, u"1||y"_s}));
 }
 
 TEST_F(SharedAnswers, ALongErrorStaysWithItsAnswer)
 {
     const QStringList all = printedBy("echo x >&2; next_answer 1 b; seq 5000 >&2; next_answer 2 c");
-    EXPECT_EQ(all.first(), u"1||"_qs);
+    EXPECT_EQ(all.first(), u"1||"_s);
     EXPECT_TRUE(all.at(1).endsWith(u"\n5000"));
-    EXPECT_EQ(all.last(), u"0||"_qs);
+    EXPECT_EQ(all.last(), u"0||"_s);
 }
 
 TEST_F(SharedAnswers, AllFailIfTheOutputCannotBeDivided)
 {
     for (const auto& [script, reason] : std::vector<std::pair<QByteArray, QString>>{
-             {"next_answer 0 z", u"\"next_answer 0 z\" needs"_qs},
-             {"next_answer 0 b; next_answer 0 b", u"\"next_answer 0 b\" needs"_qs},
-             {"next_answer fine b", u"\"next_answer fine b\" needs"_qs},
-             {"next_answer 0 b; seq 300000", u"The output exceeds 1 MiB"_qs}}) {
+             {"next_answer 0 z", u"\"next_answer 0 z\" needs"_s},
+             {"next_answer 0 b; next_answer 0 b", u"\"next_answer 0 b\" needs"_s},
+             {"next_answer fine b", u"\"next_answer fine b\" needs"_s},
+             {"next_answer 0 b; seq 300000", u"The output exceeds 1 MiB"_s}}) {
         for (const QString& answer : printedBy(script)) {
-            EXPECT_TRUE(answer.startsWith(u"-1||"_qs + reason)) << qPrintable(answer);
+            EXPECT_TRUE(answer.startsWith(u"-1||"_s + reason)) << qPrintable(answer);
         }
     }
 }
@@ -164,8 +164,8 @@ actions:
     }
     EXPECT_TRUE(disk.contains("DB_PWD"));
     EXPECT_FALSE(disk.contains("hunter2"));
-    carryOut(*platform, act::Drain{}, u"2"_qs);
-    EXPECT_TRUE(test::waitUntil([&] { return follow(*platform, u"2"_qs).output == u"<***>"; }));
+    carryOut(*platform, act::Drain{}, u"2"_s);
+    EXPECT_TRUE(test::waitUntil([&] { return follow(*platform, u"2"_s).output == u"<***>"; }));
     EXPECT_EQ(prompts.size(), 1U);
 }
 
@@ -182,7 +182,7 @@ TEST_F(FormatTwo, ASecretThatNobodyEntersIsNamedWithTheFaultOfTheKeychain)
 {
     opening.findSecret = [](const QString&) {
         return ready<ssh::SecretPtr>(
-            fail(ErrorKind::Storage, u"keychain-locked"_qs, u"The keychain is locked"_qs));
+            fail(ErrorKind::Storage, u"keychain-locked"_s, u"The keychain is locked"_s));
     };
     const auto platform = open(with("settings: [{id: password, secret: true, env: DB_PWD}]"));
     const Error error = test::waitFor(platform->observe(a, {})).error();
@@ -198,13 +198,13 @@ TEST_F(FormatTwo, AnActionRunsOnAnotherHostWithoutTheNodesSecrets)
 settings: [{id: balancer}, {id: password, secret: true, env: DB_PWD}]
 actions: {drain: {host: $balancer, run: 'echo "$node${DB_PWD-}" >>"$HOST/drained"'}}
 )yaml");
-    EXPECT_EQ(carryOut(*open(yaml, {{u"balancer"_qs, u"lb"_qs}}), act::Drain{}).state,
+    EXPECT_EQ(carryOut(*open(yaml, {{u"balancer"_s, u"lb"_s}}), act::Drain{}).state,
               OperationStatus::State::Succeeded);
-    EXPECT_TRUE(carryOut(*open(yaml), act::Drain{}, u"2"_qs)
+    EXPECT_TRUE(carryOut(*open(yaml), act::Drain{}, u"2"_s)
                     .message.english()
                     .startsWith(u"Nothing was run"));
-    EXPECT_EQ(codeOf(carryOut(*open(yaml, {{u"balancer"_qs, u"-oX=y"_qs}}), act::Drain{}, u"3"_qs)),
-              u"bad-address"_qs);
+    EXPECT_EQ(codeOf(carryOut(*open(yaml, {{u"balancer"_s, u"-oX=y"_s}}), act::Drain{}, u"3"_s)),
+              u"bad-address"_s);
     EXPECT_EQ(read("lb/drained") + read("a/drained"), "a\n");
 }
 
@@ -224,9 +224,9 @@ actions: {drain: {host: any member, repeatable: true, run: 'echo "$node${local_d
         }
         EXPECT_EQ(carryOut(*platform, drain, key).state, OperationStatus::State::Succeeded);
     };
-    drainAfterPolls({}, u"1"_qs);
+    drainAfterPolls({}, u"1"_s);
     write("a/down", "");
-    drainAfterPolls({.localDataToo = true}, u"2"_qs);
+    drainAfterPolls({.localDataToo = true}, u"2"_s);
     EXPECT_EQ(read("a/drained"), "a\n");
     EXPECT_EQ(read("b/drained"), "atrue\n");
 }
@@ -234,7 +234,7 @@ actions: {drain: {host: any member, repeatable: true, run: 'echo "$node${local_d
 TEST_F(FormatTwo, APackageThatOneHostRefusesIsUploadedToNone)
 {
     write("x.rpm", "x");
-    const Package package{.sizeBytes = 1, .files = {{u"x.rpm"_qs, path("x.rpm"), 1, {}}}};
+    const Package package{.sizeBytes = 1, .files = {{u"x.rpm"_s, path("x.rpm"), 1, {}}}};
     const auto platform =
         open(with("package: {accept: 'echo \"not $package_name\"; [ $node = a ]'}"));
     const auto staged = test::waitFor(platform->stage(package, {a, b}, {}, {}));
@@ -247,7 +247,7 @@ TEST_F(FormatTwo, APackageThatOneHostRefusesIsUploadedToNone)
 TEST_F(FormatTwo, ARefusalQuotesTheCauseAboveItsLastLines)
 {
     write("x.rpm", "x");
-    const Package package{.sizeBytes = 1, .files = {{u"x.rpm"_qs, path("x.rpm"), 1, {}}}};
+    const Package package{.sizeBytes = 1, .files = {{u"x.rpm"_s, path("x.rpm"), 1, {}}}};
     const auto platform = open(with("package: {accept: 'echo No space left; seq 9; false'}"));
     const auto staged = test::waitFor(platform->stage(package, {a}, {}, {}));
     ASSERT_FALSE(staged.has_value());

@@ -17,7 +17,7 @@ protected:
     static act::Command job(const char* script, const char* check = "")
     {
         const auto inHost = [](const char* text) {
-            return u"cd \"$QUORATE_DIR/..\"\n"_qs + QString::fromUtf8(text);
+            return u"cd \"$QUORATE_DIR/..\"\n"_s + QString::fromUtf8(text);
         };
         return {.run = {inHost(script)}, .check = {inHost(check)}, .checkSeconds = 30};
     }
@@ -26,10 +26,10 @@ protected:
     {
         write("it's 1.deb", bytes);
         const QByteArray sha256 = QCryptographicHash::hash(bytes, QCryptographicHash::Sha256);
-        return {.manifest = {.name = u"x"_qs, .version = {2, 0, 0}},
+        return {.manifest = {.name = u"x"_s, .version = {2, 0, 0}},
                 .sizeBytes = bytes.size(),
                 .sha256 = sha256,
-                .files = {{u"it's 1.deb"_qs, path("it's 1.deb"), bytes.size(), sha256}}};
+                .files = {{u"it's 1.deb"_s, path("it's 1.deb"), bytes.size(), sha256}}};
     }
 
     static QByteArray stagedPath(const Package& of, const char* name)
@@ -39,7 +39,7 @@ protected:
 
     const act::Command held = job("echo ran >>runs; echo working; i=0; until [ -e go ] || [ $((i "
                                   "+= 1)) = 1200 ]; do sleep 0.1; done; echo over");
-    const QString key = u"run/1"_qs;
+    const QString key = u"run/1"_s;
 };
 
 TEST_F(NodeJobs, AJobOutlivesTheProgramAndRunsOncePerKey)
@@ -53,7 +53,7 @@ TEST_F(NodeJobs, AJobOutlivesTheProgramAndRunsOncePerKey)
               State::Running);
     platform = open();
     EXPECT_EQ(waitFor(platform->probe({a}, held, {key}, {}, {})), ProbeOutcome::Running);
-    EXPECT_EQ(waitFor(platform->perform({a}, held, {u"run/2"_qs}, {})).error().code, u"busy"_qs);
+    EXPECT_EQ(waitFor(platform->perform({a}, held, {u"run/2"_s}, {})).error().code, u"busy"_s);
     write("a/go", "");
     for (int again = 0; again < 2; ++again) {
         EXPECT_EQ(carryOut(*platform, held).state, State::Succeeded);
@@ -67,7 +67,7 @@ TEST_F(NodeJobs, AKilledJobIsUnknownAndIsNotStartedAgain)
     const auto platform = open();
     const act::Command dying = job("echo ran >>runs; kill -9 0");
     for (int again = 0; again < 2; ++again) {
-        EXPECT_EQ(codeOf(carryOut(*platform, dying)), u"job-lost"_qs);
+        EXPECT_EQ(codeOf(carryOut(*platform, dying)), u"job-lost"_s);
     }
     EXPECT_EQ(read("a/runs"), "ran\n");
 }
@@ -80,11 +80,11 @@ TEST_F(NodeJobs, TheFirstFailingCommandOrTheCheckFailsIt)
         testing::HasSubstr("status 7"));
     EXPECT_EQ(read("a/runs"), "");
     EXPECT_EQ(
-        carryOut(*platform, job("true", "echo . >>tries; [ $(wc -l <tries) = 3 ]"), u"2"_qs).state,
+        carryOut(*platform, job("true", "echo . >>tries; [ $(wc -l <tries) = 3 ]"), u"2"_s).state,
         State::Succeeded);
     act::Command unproven = job("true", "false");
     unproven.checkSeconds = 1;
-    EXPECT_EQ(codeOf(carryOut(*platform, unproven, u"3"_qs)), u"check-failed"_qs);
+    EXPECT_EQ(codeOf(carryOut(*platform, unproven, u"3"_s)), u"check-failed"_s);
 }
 
 TEST_F(NodeJobs, LongOutputIsBoundedAndKeepsItsEnd)
@@ -106,30 +106,30 @@ TEST_F(NodeJobs, TheLeaseOnOneNodeKeepsAnotherConsoleOut)
     const auto first = open();
     const auto second = open();
     write("b/refusal", "No route to host");
-    ASSERT_TRUE(waitFor(first->acquireLease(u"anna"_qs, u"Upgrade"_qs, {})).has_value());
+    ASSERT_TRUE(waitFor(first->acquireLease(u"anna"_s, u"Upgrade"_s, {})).has_value());
     QFile::remove(path("b/refusal"));
     EXPECT_THAT(
-        waitFor(second->acquireLease(u"ben"_qs, {}, {})).error().message.english().toStdString(),
+        waitFor(second->acquireLease(u"ben"_s, {}, {})).error().message.english().toStdString(),
         testing::StartsWith("anna has held"));
     EXPECT_FALSE(QFile::exists(path("b/quorate/lease")));
-    EXPECT_EQ(codeOf(carryOut(*second, job("echo ran >runs"))), u"lease-held"_qs);
-    EXPECT_EQ(waitFor(second->readLease({})).value().value_or(Lease{}).note, u"Upgrade"_qs);
-    EXPECT_TRUE(waitFor(first->releaseLease(u"anna"_qs, {})).has_value());
-    EXPECT_TRUE(waitFor(second->acquireLease(u"ben"_qs, {}, {})).has_value());
-    EXPECT_EQ(waitFor(first->renewLease(u"anna"_qs, {})).error().kind, ErrorKind::Conflict);
+    EXPECT_EQ(codeOf(carryOut(*second, job("echo ran >runs"))), u"lease-held"_s);
+    EXPECT_EQ(waitFor(second->readLease({})).value().value_or(Lease{}).note, u"Upgrade"_s);
+    EXPECT_TRUE(waitFor(first->releaseLease(u"anna"_s, {})).has_value());
+    EXPECT_TRUE(waitFor(second->acquireLease(u"ben"_s, {}, {})).has_value());
+    EXPECT_EQ(waitFor(first->renewLease(u"anna"_s, {})).error().kind, ErrorKind::Conflict);
     EXPECT_EQ(read("a/runs"), "");
 }
 
 TEST_F(NodeJobs, AnExpiredLeaseStartsNothingButAMissingOneIsTakenAgain)
 {
     const auto platform = open();
-    ASSERT_TRUE(waitFor(platform->acquireLease(u"anna"_qs, {}, {})).has_value());
+    ASSERT_TRUE(waitFor(platform->acquireLease(u"anna"_s, {}, {})).has_value());
     const QByteArray expired = read("a/quorate/lease").split(' ').first() + " 0 0\nanna\n\n";
     write("a/quorate/lease", expired); // only on this node, which has missed renewals
-    EXPECT_EQ(carryOut(*platform, job("true"), u"0"_qs).state, State::Succeeded);
+    EXPECT_EQ(carryOut(*platform, job("true"), u"0"_s).state, State::Succeeded);
     write("a/quorate/lease", expired);
     clock->advance(kLeaseLife);
-    EXPECT_EQ(codeOf(carryOut(*platform, job("true"))), u"lease-expired"_qs);
+    EXPECT_EQ(codeOf(carryOut(*platform, job("true"))), u"lease-expired"_s);
     write("a/quorate/lease", "another-boot 0 999999999\nben\n\n");
     EXPECT_EQ(carryOut(*platform, job("true")).state, State::Succeeded);
     EXPECT_TRUE(read("a/quorate/lease").contains("anna"));
@@ -179,10 +179,10 @@ TEST_F(NodeJobs, APackageIsCheckedWhenStagedAndAgainBeforeItIsUsed)
     const Package file = package("signed");
     ASSERT_TRUE(waitFor(platform->stage(file, {a}, {}, {})).has_value());
     act::Command install = job("cat \"$package\" >>installed");
-    install.variables[u"package"_qs] = stagingFolder(file.sha256) + u"/it's 1.deb"_qs;
+    install.variables[u"package"_s] = stagingFolder(file.sha256) + u"/it's 1.deb"_s;
     EXPECT_EQ(carryOut(*platform, install).state, State::Succeeded);
     write(stagedPath(file, "it's 1.deb").constData(), "changed");
-    EXPECT_EQ(codeOf(carryOut(*platform, install, u"2"_qs)), u"package-changed"_qs);
+    EXPECT_EQ(codeOf(carryOut(*platform, install, u"2"_s)), u"package-changed"_s);
     EXPECT_EQ(read("a/installed"), "signed");
 }
 
@@ -190,14 +190,14 @@ TEST_F(NodeJobs, ABackupSucceedsOnlyOnceItIsDownloaded)
 {
     const auto platform = open();
     act::Command backup = job("seq 100000 >\"$backup\"");
-    backup.backup = u"data.db"_qs;
+    backup.backup = u"data.db"_s;
     backup.folder = path("kept");
     EXPECT_EQ(carryOut(*platform, backup).state, State::Succeeded);
     EXPECT_TRUE(read("kept/a-run-1-data.db").endsWith("\n100000\n"));
     EXPECT_FALSE(QFile::permissions(path("kept/a-run-1-data.db"))
                      .testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
-    backup.run.text = u"true"_qs;
-    EXPECT_EQ(codeOf(carryOut(*platform, backup, u"2"_qs)), u"download-failed"_qs);
+    backup.run.text = u"true"_s;
+    EXPECT_EQ(codeOf(carryOut(*platform, backup, u"2"_s)), u"download-failed"_s);
 }
 
 } // namespace

@@ -10,7 +10,7 @@ using test::waitFor;
 Result<QJsonObject> evaluated(const QByteArray& program, const QJsonObject& input = {})
 {
     systems::Jq jq(definitionOf(definitionText({}, program)), nullptr, std::chrono::minutes(2));
-    return waitFor(jq.run(input, u"n"_qs, {{u"port"_qs, u"1"_qs}}), std::chrono::minutes(1));
+    return waitFor(jq.run(input, u"n"_s, {{u"port"_s, u"1"_s}}), std::chrono::minutes(1));
 }
 
 TEST(Jq, SeesItsVariablesButNotOurEnvironment)
@@ -18,7 +18,7 @@ TEST(Jq, SeesItsVariablesButNotOurEnvironment)
     qputenv("JQ_CANARY", "secret");
     EXPECT_EQ(evaluated("def f: $node; {n: f, p: $settings.port, e: $ENV.JQ_CANARY} # comment")
                   .value_or(QJsonObject()),
-              (QJsonObject{{u"n"_qs, u"n"_qs}, {u"p"_qs, u"1"_qs}, {u"e"_qs, QJsonValue()}}));
+              (QJsonObject{{u"n"_s, u"n"_s}, {u"p"_s, u"1"_s}, {u"e"_s, QJsonValue()}}));
 }
 
 TEST(Jq, TellsLargeIdsApart)
@@ -27,10 +27,10 @@ TEST(Jq, TellsLargeIdsApart)
         R"({"a":6016556745177796999,"b":6016556745177797000,"s":"\"12345678901234567","f":0.12345678901234567})");
     const QJsonObject out = evaluated("{same: (.a == .b), a, s, type: (.f | type)}", ids.toObject())
                                 .value_or(QJsonObject());
-    EXPECT_EQ(out, (QJsonObject{{u"same"_qs, false},
-                                {u"a"_qs, u"6016556745177796999"_qs},
-                                {u"s"_qs, u"\"12345678901234567"_qs},
-                                {u"type"_qs, u"number"_qs}}));
+    EXPECT_EQ(out, (QJsonObject{{u"same"_s, false},
+                                {u"a"_s, u"6016556745177796999"_s},
+                                {u"s"_s, u"\"12345678901234567"_s},
+                                {u"type"_s, u"number"_s}}));
     EXPECT_TRUE(systems::losslessJson("not json").isNull());
     EXPECT_TRUE(systems::losslessJson("1], \"v\": [2").isNull());
 }
@@ -43,7 +43,7 @@ TEST(Jq, AnythingButOneObjectIsAnError)
           "{a: (reduce range(40) as $i (\"x\"; . + .) | length)}"}) {
         const auto out = evaluated(program);
         ASSERT_FALSE(out.has_value()) << program;
-        EXPECT_EQ(out.error().code, u"bad-observation"_qs) << program;
+        EXPECT_EQ(out.error().code, u"bad-observation"_s) << program;
     }
 }
 

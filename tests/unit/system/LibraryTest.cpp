@@ -34,27 +34,27 @@ std::string printedBy(const QString& linked, const QString& variables = {})
 {
     QProcess shell;
     shell.setProcessChannelMode(QProcess::MergedChannels);
-    shell.start(u"sh"_qs, {u"-ec"_qs, variables + u'\n' + linked});
+    shell.start(u"sh"_s, {u"-ec"_s, variables + u'\n' + linked});
     EXPECT_TRUE(shell.waitForFinished());
     return shell.readAll().trimmed().toStdString();
 }
 
 std::string printedByOwn(const QByteArray& functions, const QByteArray& script)
 {
-    return printedBy(queueWith(functions, script).actions.at(u"own"_qs).run.text);
+    return printedBy(queueWith(functions, script).actions.at(u"own"_s).run.text);
 }
 
 TEST(HostLibrary, ThePublicFunctionsAreTheDocumentedOnes)
 {
     const QString page =
-        QString::fromUtf8(readPlainFile(test::sourcePath(u"docs/guide/library.md"_qs),
+        QString::fromUtf8(readPlainFile(test::sourcePath(u"docs/guide/library.md"_s),
                                         procedure::yaml::Limits{}.bytesMax)
                               .value());
     const QString code = check::captures(page, R"(`([^`\n]+)`)").join(u' ');
     QStringList documented = Library::standard().names();
     documented.removeIf([&code](const QString& name) { return !check::hasWord(code, name); });
     EXPECT_THAT(Library::publicNames(), testing::UnorderedElementsAreArray(documented));
-    EXPECT_THAT(documented, testing::Contains(u"need_space"_qs));
+    EXPECT_THAT(documented, testing::Contains(u"need_space"_s));
 }
 
 TEST(HostLibrary, TheLibraryAndTheDefinitionEachCallTheirOwnFunction)
@@ -77,10 +77,9 @@ TEST(HostLibrary, AFunctionInsideAScriptOrAFunctionReplacesNothingEither)
 TEST(HostLibrary, AStandardScriptCallsTheStandardFunction)
 {
     const Definition queue = queueWith("package_accept() { echo mine; }", "package_accept");
-    EXPECT_EQ(printedBy(queue.actions.at(u"own"_qs).run.text), "mine");
-    EXPECT_THAT(
-        printedBy(queue.package.accept, u"installed_by=deb program=q package_name=q.rpm"_qs),
-        testing::HasSubstr("Stage a deb file"));
+    EXPECT_EQ(printedBy(queue.actions.at(u"own"_s).run.text), "mine");
+    EXPECT_THAT(printedBy(queue.package.accept, u"installed_by=deb program=q package_name=q.rpm"_s),
+                testing::HasSubstr("Stage a deb file"));
 }
 
 TEST(HostLibrary, AFunctionThatIsPassedToTheLibraryIsTheDefinitions)
@@ -96,7 +95,7 @@ TEST(HostLibrary, APrivateFunctionCanStillBeCalled)
 TEST(HostLibrary, OtherScriptsStayAsTheyWere)
 {
     const auto restart = [](const QByteArray& functions) {
-        return queueWith(functions, ":").actions.at(u"restart"_qs).run.text;
+        return queueWith(functions, ":").actions.at(u"restart"_s).run.text;
     };
     EXPECT_EQ(restart("check_space() { :; }"), restart(""));
     EXPECT_FALSE(restart("").contains(u"q_library_"));
@@ -105,7 +104,7 @@ TEST(HostLibrary, OtherScriptsStayAsTheyWere)
 TEST(HostLibrary, ARenamedTestForAToolStillMakesItOptional)
 {
     const Definition queue = queueWith("have() { :; }", "certificates_valid a; openssl");
-    EXPECT_EQ(toolsOf(queue.actions.at(u"own"_qs).run.text, {}).certain, QStringList());
+    EXPECT_EQ(toolsOf(queue.actions.at(u"own"_s).run.text, {}).certain, QStringList());
 }
 
 TEST(HostLibrary, NoFunctionAtAllCanBeReplaced)
@@ -114,16 +113,16 @@ TEST(HostLibrary, NoFunctionAtAllCanBeReplaced)
     const QString all = names.join(u'\n');
     Library library = Library::standard();
     procedure::yaml::Report report;
-    library.add((names.join(u"() { :; }\n"_qs) + u"() { :; }"_qs).toUtf8(), report);
+    library.add((names.join(u"() { :; }\n"_s) + u"() { :; }"_s).toUtf8(), report);
     const QStringList before = unlinked(Library::standard().linked(all)).second;
     QStringList after = unlinked(library.linked(library.withStandardCalls(all))).second;
     after.removeIf([](const QString& code) { return code.endsWith(u"() { :; }"); });
     ASSERT_EQ(after.size(), names.size());
     for (qsizetype at = 0; at < after.size(); ++at) {
-        EXPECT_EQ(QString(after[at]).remove(u"q_library_"_qs), before[at]);
+        EXPECT_EQ(QString(after[at]).remove(u"q_library_"_s), before[at]);
         for (const QString& word :
              check::captures(check::scanShell(after[at]).commands, R"((\w+))")) {
-            EXPECT_FALSE(names.contains(word)) << qPrintable(names[at] + u": "_qs + word);
+            EXPECT_FALSE(names.contains(word)) << qPrintable(names[at] + u": "_s + word);
         }
     }
 }

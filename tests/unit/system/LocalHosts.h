@@ -12,7 +12,7 @@ namespace quorate::platform::described {
 
 inline systems::DefinitionPtr definitionOf(const QByteArray& yaml)
 {
-    const auto read = systems::parseDefinition(yaml, u"system.yaml"_qs);
+    const auto read = systems::parseDefinition(yaml, u"system.yaml"_s);
     EXPECT_TRUE(read.has_value()) << describe(read.error()).english().toStdString();
     return std::make_shared<const systems::Definition>(read.value_or(systems::Definition{}));
 }
@@ -33,7 +33,7 @@ protected:
         for (const char* folder : {"a", "b", "local", "remote"}) {
             QDir().mkpath(path(folder));
         }
-        QFile::copy(test::sourcePath(u"tests/unit/system/stand-in-ssh.sh"_qs), path("local/ssh"));
+        QFile::copy(test::sourcePath(u"tests/unit/system/stand-in-ssh.sh"_s), path("local/ssh"));
         write("remote/id", "#!/bin/sh\necho 1000\n");
         for (const char* program : {"local/ssh", "remote/id"}) {
             QFile::setPermissions(path(program), QFile::ReadOwner | QFile::ExeOwner);
@@ -51,7 +51,7 @@ protected:
             prompts.push_back(prompt);
             return replies.isEmpty()
                        ? ready<ssh::SecretPtr>(
-                           fail(ErrorKind::Unauthorized, u"prompt-declined"_qs, u"No"_qs))
+                           fail(ErrorKind::Unauthorized, u"prompt-declined"_s, u"No"_s))
                        : ready<ssh::SecretPtr>(std::make_shared<const Secret>(replies.takeFirst()));
         };
         opening.file.settings = settings;
@@ -83,7 +83,7 @@ protected:
         return status;
     }
 
-    OperationStatus carryOut(Platform& platform, const Act& act, const QString& key = u"run/1"_qs)
+    OperationStatus carryOut(Platform& platform, const Act& act, const QString& key = u"run/1"_s)
     {
         const auto started = test::waitFor(platform.perform({a}, act, {key}, {}));
         return started ? follow(platform, key)
@@ -96,10 +96,10 @@ protected:
         return status.error.value_or(Error{}).code;
     }
 
-    const NodeId a{u"a"_qs};
-    const NodeId b{u"b"_qs};
+    const NodeId a{u"a"_s};
+    const NodeId b{u"b"_s};
     PlatformRequest opening{
-        .file = {.nodes = {{a, u"a"_qs, QUrl(u"ssh://a"_qs)}, {b, u"b"_qs, QUrl(u"ssh://b"_qs)}}}};
+        .file = {.nodes = {{a, u"a"_s, QUrl(u"ssh://a"_s)}, {b, u"b"_s, QUrl(u"ssh://b"_s)}}}};
     std::shared_ptr<ManualClock> clock = std::make_shared<ManualClock>();
     std::vector<Prompt> prompts;
     QByteArrayList replies;

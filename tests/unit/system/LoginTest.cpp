@@ -25,9 +25,9 @@ TEST(ShellQuote, ARealShellReadsRandomWordsBackUnchanged)
         script += ' ' + shellQuote(word);
         expected += word + '\0';
     }
-    for (const QString& shell : {u"sh"_qs, u"bash"_qs}) {
+    for (const QString& shell : {u"sh"_s, u"bash"_s}) {
         QProcess process;
-        process.start(u"env"_qs, {u"LC_ALL=C"_qs, shell});
+        process.start(u"env"_s, {u"LC_ALL=C"_s, shell});
         process.write("eval " + shellQuote(script));
         process.closeWriteChannel();
         ASSERT_TRUE(process.waitForFinished());
@@ -40,7 +40,7 @@ class SharedPassword : public testing::Test {
 protected:
     Async<ssh::SecretPtr> ask(const QString& host)
     {
-        return m_prompts.ask(&m_logins[host], {.key = host, .group = u"sudo"_qs, .isShared = true});
+        return m_prompts.ask(&m_logins[host], {.key = host, .group = u"sudo"_s, .isShared = true});
     }
     QByteArray answerTo(const QString& host) { return waitFor(ask(host)).value()->reveal(); }
     void conclude(const QString& host, ssh::Verdict verdict)
@@ -67,69 +67,68 @@ private:
 TEST_F(SharedPassword, IsGivenToOtherHostsOnlyAfterOneHasAcceptedIt)
 {
     typed = {"wrong", "right"};
-    const auto first = ask(u"a"_qs);
-    const auto ofB = ask(u"b"_qs);
+    const auto first = ask(u"a"_s);
+    const auto ofB = ask(u"b"_s);
     EXPECT_EQ(waitFor(first).value()->reveal(), "wrong");
-    EXPECT_EQ(answerTo(u"a"_qs), "right");
+    EXPECT_EQ(answerTo(u"a"_s), "right");
     EXPECT_FALSE(ofB.isFinished());
-    conclude(u"a"_qs, ssh::Verdict::Accepted);
+    conclude(u"a"_s, ssh::Verdict::Accepted);
     EXPECT_EQ(waitFor(ofB).value()->reveal(), "right");
 }
 
 TEST_F(SharedPassword, IsNotPassedOnAfterALoginWithoutAVerdict)
 {
     typed = {"doubtful", "right"};
-    EXPECT_EQ(answerTo(u"a"_qs), "doubtful");
-    conclude(u"a"_qs, ssh::Verdict::Unknown);
-    EXPECT_EQ(answerTo(u"b"_qs), "right");
+    EXPECT_EQ(answerTo(u"a"_s), "doubtful");
+    conclude(u"a"_s, ssh::Verdict::Unknown);
+    EXPECT_EQ(answerTo(u"b"_s), "right");
 }
 
 TEST_F(SharedPassword, ThatIsDeclinedForOneHostDoesNotBlameItForTheOthers)
 {
-    const auto first = ask(u"a"_qs);
+    const auto first = ask(u"a"_s);
     test::waitUntil([this] { return isPromptOpen; });
-    openPrompt.resolve(fail(ErrorKind::Unauthorized, u"prompt-declined"_qs, u"Not for a"_qs));
-    EXPECT_EQ(waitFor(first).error().message.english(), u"Not for a"_qs);
-    conclude(u"a"_qs, ssh::Verdict::Abandoned);
-    const Error error = waitFor(ask(u"b"_qs)).error();
-    EXPECT_EQ(error.code, u"prompt-declined"_qs);
+    openPrompt.resolve(fail(ErrorKind::Unauthorized, u"prompt-declined"_s, u"Not for a"_s));
+    EXPECT_EQ(waitFor(first).error().message.english(), u"Not for a"_s);
+    conclude(u"a"_s, ssh::Verdict::Abandoned);
+    const Error error = waitFor(ask(u"b"_s)).error();
+    EXPECT_EQ(error.code, u"prompt-declined"_s);
     EXPECT_TRUE(error.message.english().startsWith(u"sudo asks"));
 }
 
 TEST_F(SharedPassword, KeepsServingTheOthersWhenOneHostRejectsIt)
 {
     typed = {"right"};
-    EXPECT_EQ(answerTo(u"a"_qs), "right");
-    conclude(u"a"_qs, ssh::Verdict::Accepted);
-    EXPECT_EQ(answerTo(u"b"_qs), "right");
-    const auto again = ask(u"b"_qs);
+    EXPECT_EQ(answerTo(u"a"_s), "right");
+    conclude(u"a"_s, ssh::Verdict::Accepted);
+    EXPECT_EQ(answerTo(u"b"_s), "right");
+    const auto again = ask(u"b"_s);
     test::waitUntil([this] { return isPromptOpen; });
-    EXPECT_EQ(answerTo(u"c"_qs), "right");
+    EXPECT_EQ(answerTo(u"c"_s), "right");
     openPrompt.resolve(fail(cancelledError()));
     EXPECT_FALSE(waitFor(again).has_value());
-    conclude(u"b"_qs, ssh::Verdict::Abandoned);
-    EXPECT_EQ(answerTo(u"d"_qs), "right");
-    EXPECT_FALSE(waitFor(ask(u"b"_qs)).has_value());
+    conclude(u"b"_s, ssh::Verdict::Abandoned);
+    EXPECT_EQ(answerTo(u"d"_s), "right");
+    EXPECT_FALSE(waitFor(ask(u"b"_s)).has_value());
 }
 
 TEST(SecondFactor, IsNotMistakenForAName)
 {
-    EXPECT_TRUE(ssh::asksForCode(u"(admin@a) Verification code:"_qs));
-    EXPECT_TRUE(ssh::asksForCode(u"Second Factor:"_qs));
-    EXPECT_FALSE(ssh::asksForCode(u"(admin@code.example) Password:"_qs));
-    EXPECT_FALSE(ssh::asksForCode(u"[sudo] password for otp-admin:"_qs));
-    EXPECT_FALSE(ssh::asksForCode(u"Enter passphrase for key 'code/key':"_qs));
+    EXPECT_TRUE(ssh::asksForCode(u"(admin@a) Verification code:"_s));
+    EXPECT_TRUE(ssh::asksForCode(u"Second Factor:"_s));
+    EXPECT_FALSE(ssh::asksForCode(u"(admin@code.example) Password:"_s));
+    EXPECT_FALSE(ssh::asksForCode(u"[sudo] password for otp-admin:"_s));
+    EXPECT_FALSE(ssh::asksForCode(u"Enter passphrase for key 'code/key':"_s));
 }
 
 TEST(JumpHost, IsReadFromTheConfiguration)
 {
     const auto read = [](const char* line) {
-        const auto jump =
-            ssh::jumpIn(u"user me\r\n"_qs + test::text(line) + u"\r\n"_qs, u"file"_qs);
+        const auto jump = ssh::jumpIn(u"user me\r\n"_s + test::text(line) + u"\r\n"_s, u"file"_s);
         return !jump ? "none"
                : jump->arguments.isEmpty()
                    ? "not shared"
-                   : QString(jump->name + u": "_qs + jump->arguments.join(u' ')).toStdString();
+                   : QString(jump->name + u": "_s + jump->arguments.join(u' ')).toStdString();
     };
     EXPECT_EQ(read("port 22"), "none");
     EXPECT_EQ(read("proxyjump gate"), "gate: -F file -- gate");
@@ -149,7 +148,7 @@ protected:
     void reconnect(Platform& platform)
     {
         const QByteArray before = read("a/pid");
-        QProcess::execute(u"sh"_qs, {u"-c"_qs, u"kill -9 "_qs + QString::fromLatin1(before)});
+        QProcess::execute(u"sh"_s, {u"-c"_s, u"kill -9 "_s + QString::fromLatin1(before)});
         test::waitUntil(
             [&] { return waitFor(platform.observe(a, {})) && read("a/pid") != before; });
     }
@@ -199,7 +198,7 @@ TEST_F(Logins, APasswordIsAskedAgainOnlyIfItWasRejected)
     ASSERT_EQ(prompts.size(), 2U);
     EXPECT_FALSE(prompts[0].isRetry);
     EXPECT_TRUE(prompts[1].isRetry);
-    EXPECT_EQ(prompts[1].host, u"a"_qs);
+    EXPECT_EQ(prompts[1].host, u"a"_s);
 }
 
 TEST_F(Logins, AOneTimeCodeIsNeverReused)
@@ -218,7 +217,7 @@ TEST_F(Logins, ADeclinedQuestionIsNotRepeatedWithEveryPoll)
     write("a/prompt", "Are you sure you want to continue connecting (yes/no/[fingerprint])? ");
     const auto platform = open();
     for (int poll = 0; poll < 2; ++poll) {
-        EXPECT_EQ(waitFor(platform->observe(a, {})).error().code, u"prompt-declined"_qs);
+        EXPECT_EQ(waitFor(platform->observe(a, {})).error().code, u"prompt-declined"_s);
         clock->advance(std::chrono::hours(1));
     }
     ASSERT_EQ(prompts.size(), 1U);
@@ -230,7 +229,7 @@ TEST_F(Logins, ADeniedLoginIsNotRepeatedWithEveryPoll)
     write("a/refusal", "admin@a: Permission denied (publickey).\r\n");
     const auto platform = open();
     for (int poll = 0; poll < 3; ++poll) {
-        EXPECT_EQ(waitFor(platform->observe(a, {})).error().code, u"ssh-denied"_qs);
+        EXPECT_EQ(waitFor(platform->observe(a, {})).error().code, u"ssh-denied"_s);
     }
     EXPECT_EQ(read("a/logins"), "login\n");
 }
@@ -241,11 +240,10 @@ TEST_F(Logins, ADeniedLoginIsNotRepeatedWithEveryBareCommand)
     ssh::Prompts none({}, nullptr);
     QObject owner;
     const auto run = [&] {
-        return waitFor(
-            ssh::runBare({{.host = u"a"_qs}, none, &owner}, u"true"_qs, kRequestTimeout));
+        return waitFor(ssh::runBare({{.host = u"a"_s}, none, &owner}, u"true"_s, kRequestTimeout));
     };
     for (int poll = 0; poll < 3; ++poll) {
-        EXPECT_EQ(run().error().code, u"ssh-denied"_qs);
+        EXPECT_EQ(run().error().code, u"ssh-denied"_s);
     }
     EXPECT_EQ(read("a/logins"), "login\n");
     QFile::remove(path("a/refusal"));
@@ -256,7 +254,7 @@ TEST_F(Logins, ADeniedLoginIsNotRepeatedWithEveryBareCommand)
 TEST_F(Logins, ARequestForANewPasswordIsNeverAnswered)
 {
     write("a/prompt", "(admin@a) New password: ");
-    EXPECT_EQ(waitFor(open()->observe(a, {})).error().code, u"account-expired"_qs);
+    EXPECT_EQ(waitFor(open()->observe(a, {})).error().code, u"account-expired"_s);
     EXPECT_TRUE(prompts.empty());
 }
 
@@ -266,8 +264,8 @@ TEST_F(Logins, APromptHoldsUpNoOtherHost)
     std::optional<Resolver<ssh::SecretPtr>> unanswered;
     ssh::Prompts slow([&unanswered](const Prompt&) { return unanswered.emplace().future(); },
                       nullptr);
-    ssh::Shell first({.host = u"a"_qs}, {}, slow, clock, nullptr);
-    ssh::Shell second({.host = u"b"_qs}, {}, slow, clock, nullptr);
+    ssh::Shell first({.host = u"a"_s}, {}, slow, clock, nullptr);
+    ssh::Shell second({.host = u"b"_s}, {}, slow, clock, nullptr);
     const auto waiting = first.run("true", kRequestTimeout);
     test::waitUntil([&] { return unanswered.has_value(); });
     EXPECT_TRUE(waitFor(second.run("true", kRequestTimeout)).has_value());
@@ -282,10 +280,10 @@ TEST_F(Logins, TheRequestToTouchAKeyIsShownUntilItIsTouched)
         shown << text.english();
         QFile::remove(path("a/notice"));
     });
-    ssh::Shell shell({.host = u"a"_qs}, {}, notices, clock, nullptr);
+    ssh::Shell shell({.host = u"a"_s}, {}, notices, clock, nullptr);
     EXPECT_TRUE(waitFor(shell.run("true", kRequestTimeout)).has_value());
     test::waitUntil([&] { return shown.size() == 2; });
-    EXPECT_EQ(shown, (QStringList{u"SSH is waiting for you: Confirm user presence"_qs, {}}));
+    EXPECT_EQ(shown, (QStringList{u"SSH is waiting for you: Confirm user presence"_s, {}}));
 }
 
 TEST_F(Logins, APasswordThatSudoDoesNotReadIsNotRun)
@@ -307,7 +305,7 @@ exec "$@"
 TEST_F(Logins, NothingFromBeforeASleepIsSent)
 {
     const auto platform = open();
-    auto started = platform->perform({a}, act::Command{.run = {u"true"_qs}}, {u"k"_qs}, {});
+    auto started = platform->perform({a}, act::Command{.run = {u"true"_s}}, {u"k"_s}, {});
     clock->sleep(std::chrono::hours(1));
     const Error error = waitFor(started).error();
     EXPECT_EQ(error.kind, ErrorKind::Cancelled);

@@ -42,9 +42,9 @@ std::vector<ClusterFileNode> planesAndWorkers(int count)
 {
     std::vector<ClusterFileNode> hosts;
     for (int number = 0; number < count; ++number) {
-        const QString name = u"h%1"_qs.arg(number);
-        hosts.push_back({NodeId{name}, name, QUrl(u"ssh://%1"_qs.arg(name))});
-        hosts.back().settings[kKindSetting] = number < 3 ? u"plane"_qs : u"worker"_qs;
+        const QString name = u"h%1"_s.arg(number);
+        hosts.push_back({NodeId{name}, name, QUrl(u"ssh://%1"_s.arg(name))});
+        hosts.back().settings[kKindSetting] = number < 3 ? u"plane"_s : u"worker"_s;
     }
     return hosts;
 }
@@ -58,7 +58,7 @@ protected:
         LocalHosts::SetUp();
         opening.file.nodes = planesAndWorkers(kHosts);
         for (const ClusterFileNode& node : opening.file.nodes) {
-            write(qPrintable(node.name + u"/logins"_qs), "");
+            write(qPrintable(node.name + u"/logins"_s), "");
         }
     }
     static RunRecords& recordsOf(const std::unique_ptr<Platform>& platform)
@@ -68,16 +68,15 @@ protected:
     [[nodiscard]] int hostsWhoseFileHas(const QString& file, const QByteArray& text) const
     {
         return int(std::ranges::count_if(opening.file.nodes, [&](const ClusterFileNode& node) {
-            return read(qPrintable(u"%1/quorate/runs/r1/%2"_qs.arg(node.name, file)))
-                .contains(text);
+            return read(qPrintable(u"%1/quorate/runs/r1/%2"_s.arg(node.name, file))).contains(text);
         }));
     }
     /// A shell answers in order, so the writes before this have ended too.
     static void settle(Platform& platform) { ASSERT_TRUE(test::waitFor(platform.readLease({}))); }
 
-    const RunId origin{u"r1"_qs};
-    const Epoch anna{origin, 1, origin, u"anna"_qs};
-    const Epoch ben{origin, 2, RunId{u"r2"_qs}, u"ben"_qs};
+    const RunId origin{u"r1"_s};
+    const Epoch anna{origin, 1, origin, u"anna"_s};
+    const Epoch ben{origin, 2, RunId{u"r2"_s}, u"ben"_s};
 };
 
 TEST_F(ManyHosts, OnlyTheVotersGetThePlanAndTheRecordsBetweenTheFirstAndTheLast)
@@ -88,21 +87,21 @@ TEST_F(ManyHosts, OnlyTheVotersGetThePlanAndTheRecordsBetweenTheFirstAndTheLast)
         EXPECT_EQ(test::waitFor(recordsOf(platform).publish(record, "the plan", false)), true);
         settle(*platform);
     }
-    EXPECT_EQ(hostsWhoseFileHas(u"plan.yaml"_qs, "the plan"), 3);
-    EXPECT_EQ(hostsWhoseFileHas(u"record"_qs, "second"), 3);
-    EXPECT_EQ(hostsWhoseFileHas(u"record"_qs, "first"), kHosts - 3);
+    EXPECT_EQ(hostsWhoseFileHas(u"plan.yaml"_s, "the plan"), 3);
+    EXPECT_EQ(hostsWhoseFileHas(u"record"_s, "second"), 3);
+    EXPECT_EQ(hostsWhoseFileHas(u"record"_s, "first"), kHosts - 3);
 
     const auto colleague = open(kWithWorkers);
     const auto taken = test::waitFor(recordsOf(colleague).raiseEpoch(ben, {}));
     ASSERT_TRUE(taken);
-    EXPECT_EQ(taken->record.phase, u"second"_qs);
+    EXPECT_EQ(taken->record.phase, u"second"_s);
     EXPECT_EQ(std::ssize(taken->names), kHosts);
     EXPECT_EQ(test::waitFor(recordsOf(colleague).readPlan(origin)), "the plan\n");
     EXPECT_FALSE(test::waitFor(recordsOf(platform).publish({.epoch = anna}, {}, false)));
 
     const RunRecord last{.epoch = ben, .endedAt = clock->now()};
     EXPECT_EQ(test::waitFor(recordsOf(colleague).publish(last, "the plan", true)), true);
-    EXPECT_EQ(hostsWhoseFileHas(u"record"_qs, "2 ended"), kHosts);
+    EXPECT_EQ(hostsWhoseFileHas(u"record"_s, "2 ended"), kHosts);
 }
 
 TEST_F(ManyHosts, AMajorityOfWorkersIsNotEnoughForATakeOver)
@@ -115,7 +114,7 @@ TEST_F(ManyHosts, AMajorityOfWorkersIsNotEnoughForATakeOver)
               false);
     const auto refused = test::waitFor(recordsOf(open(kWithWorkers)).raiseEpoch(ben, {}));
     ASSERT_FALSE(refused);
-    EXPECT_EQ(refused.error().code, u"no-majority"_qs);
+    EXPECT_EQ(refused.error().code, u"no-majority"_s);
     EXPECT_EQ(read("h5/quorate/epochs/r1"), "");
     QFile::remove(path("h1/refusal"));
     EXPECT_TRUE(test::waitFor(recordsOf(open(kWithWorkers)).raiseEpoch(ben, {})));
@@ -129,7 +128,7 @@ TEST_F(ManyHosts, TheChecksOfAllNodesDoNotStartAtOnceOnOneHost)
     asked.reserve(kHosts);
     for (int number = 3; number < kHosts; ++number) {
         asked.push_back(platform->offered<Inspections>().value()->inspect(
-            {.node = opening.file.nodes.at(std::size_t(number)).id, .only = u"shared"_qs}, {}));
+            {.node = opening.file.nodes.at(std::size_t(number)).id, .only = u"shared"_s}, {}));
     }
     test::waitUntil([this] { return read("h0/begun").count('\n') >= kAtOnce; });
     settle(*platform);
@@ -143,25 +142,25 @@ TEST_F(ManyHosts, TheChecksOfAllNodesDoNotStartAtOnceOnOneHost)
 TEST_F(ManyHosts, OneHostRunsAJobForEachWorkerOfABatchButNoneOfItsOwnMeanwhile)
 {
     const auto platform = open(kWithWorkers);
-    act::Command drain{.run = {u"until [ -e \"$QUORATE_DIR/../go\" ]; do sleep 0.1; done"_qs}};
-    drain.host = u"any plane"_qs;
+    act::Command drain{.run = {u"until [ -e \"$QUORATE_DIR/../go\" ]; do sleep 0.1; done"_s}};
+    drain.host = u"any plane"_s;
     const auto start = [&](const char* node, const char* key) {
         const auto started = test::waitFor(
             platform->perform({NodeId{test::text(node)}}, drain, {test::text(key)}, {}));
-        return started ? u"started"_qs : started.error().code;
+        return started ? u"started"_s : started.error().code;
     };
-    EXPECT_EQ(start("h5", "run/1"), u"started"_qs);
-    EXPECT_EQ(start("h6", "run/2"), u"started"_qs);
-    EXPECT_EQ(start("h5", "run/3"), u"busy"_qs);
-    EXPECT_EQ(start("h0", "run/4"), u"busy"_qs);
+    EXPECT_EQ(start("h5", "run/1"), u"started"_s);
+    EXPECT_EQ(start("h6", "run/2"), u"started"_s);
+    EXPECT_EQ(start("h5", "run/3"), u"busy"_s);
+    EXPECT_EQ(start("h0", "run/4"), u"busy"_s);
     write("h0/go", "");
-    EXPECT_EQ(follow(*platform, u"run/1"_qs).state, OperationStatus::State::Succeeded);
-    EXPECT_EQ(follow(*platform, u"run/2"_qs).state, OperationStatus::State::Succeeded);
+    EXPECT_EQ(follow(*platform, u"run/1"_s).state, OperationStatus::State::Succeeded);
+    EXPECT_EQ(follow(*platform, u"run/2"_s).state, OperationStatus::State::Succeeded);
     QFile::remove(path("h0/go"));
-    EXPECT_EQ(start("h0", "run/4"), u"started"_qs);
-    EXPECT_EQ(start("h7", "run/5"), u"busy"_qs);
+    EXPECT_EQ(start("h0", "run/4"), u"started"_s);
+    EXPECT_EQ(start("h7", "run/5"), u"busy"_s);
     write("h0/go", "");
-    EXPECT_EQ(follow(*platform, u"run/4"_qs).state, OperationStatus::State::Succeeded);
+    EXPECT_EQ(follow(*platform, u"run/4"_s).state, OperationStatus::State::Succeeded);
 }
 
 TEST_F(ManyHosts, AHostThatRunsTheJobsOfOthersDoesNotWaitForThem)
@@ -169,10 +168,10 @@ TEST_F(ManyHosts, AHostThatRunsTheJobsOfOthersDoesNotWaitForThem)
     write("remote/flock", "#!/bin/sh\necho \"$*\" >>\"$HOST/locks\"\n");
     QFile::setPermissions(path("remote/flock"), QFile::ReadOwner | QFile::ExeOwner);
     const auto platform = open(kWithWorkers);
-    const ActTarget worker{NodeId{u"h5"_qs}};
-    for (const QString& host : {u"any plane"_qs, QString()}) {
-        const QString key = u"run/%1"_qs.arg(host.size());
-        act::Command job{.run = {u"true"_qs}};
+    const ActTarget worker{NodeId{u"h5"_s}};
+    for (const QString& host : {u"any plane"_s, QString()}) {
+        const QString key = u"run/%1"_s.arg(host.size());
+        act::Command job{.run = {u"true"_s}};
         job.host = host;
         ASSERT_TRUE(test::waitFor(platform->perform(worker, job, {key}, {})));
         ASSERT_TRUE(test::waitFor(platform->follow(worker, {key}, {})));
@@ -189,7 +188,7 @@ TEST_F(ManyHosts, TheVariablesThatALoginHasAskedForStillGetTheNodes)
     QObject root;
     const auto platform =
         makeDescribedPlatform(opening, *new Connections({.clock = clock, .root = &root}));
-    EXPECT_EQ(platform->capabilities().hosts[NodeId{u"h0"_qs}].variables[u"nodes"_qs].count(u' '),
+    EXPECT_EQ(platform->capabilities().hosts[NodeId{u"h0"_s}].variables[u"nodes"_s].count(u' '),
               kHosts - 1);
 }
 
@@ -202,8 +201,8 @@ TEST(Throttle, AFailureFreesItsPlaceAndTheEndCancelsTheRest)
         return throttle->run<int>([&started] { return started.emplace_back().future(); });
     });
     EXPECT_EQ(started.size(), 2U);
-    Resolver<int>(started[1]).resolve(fail(ErrorKind::Timeout, u"late"_qs, u"Late"_qs));
-    EXPECT_EQ(test::waitFor(results[1]).error().code, u"late"_qs);
+    Resolver<int>(started[1]).resolve(fail(ErrorKind::Timeout, u"late"_s, u"Late"_s));
+    EXPECT_EQ(test::waitFor(results[1]).error().code, u"late"_s);
     EXPECT_EQ(started.size(), 3U);
     throttle.reset();
     EXPECT_EQ(test::waitFor(results[4]).error().kind, ErrorKind::Cancelled);
@@ -215,15 +214,15 @@ ClusterSnapshot randomlyPolled(const systems::Definition& definition, int count,
 {
     std::mt19937 random(seed);
     const std::vector<ClusterFileNode> hosts = planesAndWorkers(count);
-    ClusterSnapshot snapshot{.identity = {.system = SystemKind{u"x"_qs},
-                                          .platform = u"described"_qs,
+    ClusterSnapshot snapshot{.identity = {.system = SystemKind{u"x"_s},
+                                          .platform = u"described"_s,
                                           .rules = definition.rules,
                                           .definitionSha256 = definition.sha256}};
     for (const ClusterFileNode& host : hosts) {
         const bool isReady = random() % (seed % 2 == 0 ? 4 : 40) != 0;
-        const QJsonObject output{{u"ready"_qs, isReady},
-                                 {u"member"_qs, host.name},
-                                 {u"roles"_qs, isReady ? QJsonArray{u"member"_qs} : QJsonArray()}};
+        const QJsonObject output{{u"ready"_s, isReady},
+                                 {u"member"_s, host.name},
+                                 {u"roles"_s, isReady ? QJsonArray{u"member"_s} : QJsonArray()}};
         snapshot.nodes.push_back({.id = host.id, .name = host.name, .address = host.name});
         if (snapshot.nodes.size() == 1 || random() % (seed % 3 == 0 ? 4 : 40) != 0) {
             snapshot.nodes.back().last =
@@ -262,18 +261,17 @@ TEST(LargeSnapshot, ItGrowsWithTheNodesAndGivesTheVerdictsOfFullViews)
 TEST(LargeRecord, ThatOfAThousandNodesFitsAndReadsBack)
 {
     std::mt19937 random(1); // NOLINT(cert-msc32-c,cert-msc51-cpp): the same times in every run
-    RunRecord record{.epoch = {RunId{u"r1"_qs}, 1, RunId{u"r1"_qs}}};
+    RunRecord record{.epoch = {RunId{u"r1"_s}, 1, RunId{u"r1"_s}}};
     QJsonArray checkpoints;
     TimePoint at(std::chrono::years(57));
     for (int step = 0; step < 12 * ClusterFile::kNodesMax; ++step) {
         const TimePoint began = std::exchange(at, at + Millis(random() % 60'000));
-        record.steps.push_back({Text::fromData(u"Check that the node can go offline"_qs),
-                                NodeId{u"worker-%1.example.org"_qs.arg(step / 12)}, u"done"_qs,
-                                began, at});
-        checkpoints.append(
-            QJsonObject{{u"startedAt"_qs, toIso(began)}, {u"endedAt"_qs, toIso(at)}});
+        record.steps.push_back({Text::fromData(u"Check that the node can go offline"_s),
+                                NodeId{u"worker-%1.example.org"_s.arg(step / 12)}, u"done"_s, began,
+                                at});
+        checkpoints.append(QJsonObject{{u"startedAt"_s, toIso(began)}, {u"endedAt"_s, toIso(at)}});
     }
-    record.checkpoint = {{u"steps"_qs, checkpoints}};
+    record.checkpoint = {{u"steps"_s, checkpoints}};
     const QByteArray json = QJsonDocument(toJson(record)).toJson(QJsonDocument::Compact);
     EXPECT_LT(json.size(), kRecordBytesMax / 2);
     EXPECT_TRUE(runRecordFrom(json) == record);
@@ -283,22 +281,22 @@ TEST(LargeRecord, ThatOfAThousandNodesFitsAndReadsBack)
 
 TEST(LargeRecord, OneThatIsDamagedOrExpandsBeyondTheLimitIsRefused)
 {
-    const QJsonObject bomb = packedJson({{u"a"_qs, QString(kUnpackedBytesMax, u'x')}}, 0);
-    const QJsonObject cut{{u"packed"_qs, bomb[u"packed"].toString().left(100)}};
-    for (QJsonObject object : {bomb, cut, QJsonObject{{u"packed"_qs, 1}}, QJsonObject()}) {
+    const QJsonObject bomb = packedJson({{u"a"_s, QString(kUnpackedBytesMax, u'x')}}, 0);
+    const QJsonObject cut{{u"packed"_s, bomb[u"packed"].toString().left(100)}};
+    for (QJsonObject object : {bomb, cut, QJsonObject{{u"packed"_s, 1}}, QJsonObject()}) {
         object[u"format"] = 2;
         EXPECT_FALSE(runRecordFrom(QJsonDocument(object).toJson()));
     }
-    EXPECT_EQ(unpackedJson(bomb).error().code, u"bad-packed-json"_qs);
+    EXPECT_EQ(unpackedJson(bomb).error().code, u"bad-packed-json"_s);
 }
 
 TEST(LargeDiscovery, ASettingCanListEveryNode)
 {
-    const QString members = u"2001:db8:1234:5678:9abc:def0:1234:5678 "_qs.repeated(1000).trimmed();
+    const QString members = u"2001:db8:1234:5678:9abc:def0:1234:5678 "_s.repeated(1000).trimmed();
     const auto found = systems::findingsFrom(
         *definitionOf(QByteArray(kWithWorkers) + "settings: [{id: members, default: ''}]\n"),
-        {{u"found"_qs, true}, {u"settings"_qs, QJsonObject{{u"members"_qs, members}}}});
-    EXPECT_EQ(found.value().settings.at(u"members"_qs), members);
+        {{u"found"_s, true}, {u"settings"_s, QJsonObject{{u"members"_s, members}}}});
+    EXPECT_EQ(found.value().settings.at(u"members"_s), members);
 }
 
 #ifndef Q_OS_WIN

@@ -26,12 +26,12 @@ TEST(ScriptTools, OnlyUnconditionalCallsAreRequired)
           {"PATH=/opt:$PATH\na\n/opt/b", "/opt/b"},
           {"service_property Id", "systemctl"}}) {
         const QString linked = systems::Library::standard().linked(test::text(script));
-        EXPECT_EQ(systems::toolsOf(linked, {{u"tool"_qs, u"/opt/t"_qs}}).certain.join(u' '),
+        EXPECT_EQ(systems::toolsOf(linked, {{u"tool"_s, u"/opt/t"_s}}).certain.join(u' '),
                   test::text(tools))
             << script;
     }
-    EXPECT_TRUE(systems::toolsOf(uR"("$package" --silent)"_qs, {}).runsPackage);
-    EXPECT_FALSE(systems::toolsOf(uR"(sh "$package")"_qs, {}).runsPackage);
+    EXPECT_TRUE(systems::toolsOf(uR"("$package" --silent)"_s, {}).runsPackage);
+    EXPECT_FALSE(systems::toolsOf(uR"(sh "$package")"_s, {}).runsPackage);
 }
 
 TEST(CertificateCheck, AnExpiredAuthorityCountsOnlyWhileItIsNeeded)
@@ -44,8 +44,8 @@ TEST(CertificateCheck, AnExpiredAuthorityCountsOnlyWhileItIsNeeded)
         return checkCertificates({}, {{.known = leaf.pem()}, {.known = authorities}}, test::kForged)
             .outcome;
     };
-    const test::Forged old = test::forge(expired(test::authorityWish(u"Old"_qs)));
-    const test::Forged current = test::forge(test::authorityWish(u"New"_qs));
+    const test::Forged old = test::forge(expired(test::authorityWish(u"Old"_s)));
+    const test::Forged current = test::forge(test::authorityWish(u"New"_s));
     const QByteArray both = old.pem() + current.pem();
     EXPECT_EQ(outcomeWith(test::forge(test::serverWish(), &current), both), CheckOutcome::Passed);
     EXPECT_EQ(outcomeWith(test::forge(test::serverWish(), &old), both), CheckOutcome::Failed);
@@ -94,11 +94,11 @@ TEST_F(HostPreflight, TheExitStatusDecides)
   other: {title: T, run: 'false', before: install}
   later: {title: T, run: 'false', after: restart}
 )");
-    ASSERT_EQ(outcomes({act::Drain{}}), (Outcomes{{u"configuration"_qs, CheckOutcome::NotVerified},
-                                                  {u"bad"_qs, CheckOutcome::Failed},
-                                                  {u"good"_qs, CheckOutcome::Passed},
-                                                  {u"open"_qs, CheckOutcome::NotVerified}}));
-    EXPECT_EQ(m_last.checks.front().text.english(), u"line 3 is wrong"_qs);
+    ASSERT_EQ(outcomes({act::Drain{}}), (Outcomes{{u"configuration"_s, CheckOutcome::NotVerified},
+                                                  {u"bad"_s, CheckOutcome::Failed},
+                                                  {u"good"_s, CheckOutcome::Passed},
+                                                  {u"open"_s, CheckOutcome::NotVerified}}));
+    EXPECT_EQ(m_last.checks.front().text.english(), u"line 3 is wrong"_s);
 }
 
 TEST_F(HostPreflight, ASlowCheckDoesNotHoldUpPolls)
@@ -116,23 +116,23 @@ TEST_F(HostPreflight, ASlowCheckDoesNotHoldUpPolls)
 TEST_F(HostPreflight, AMissingToolBlocksUnlessAnEarlierStepMayInstallIt)
 {
     define({});
-    const act::Command use{.run = {u"no-such-tool drain"_qs}};
-    const act::Command install{.run = {u"true"_qs}, .installs = true};
-    EXPECT_EQ(outcomes({use, install}).at(u"tools"_qs), CheckOutcome::Failed);
-    EXPECT_EQ(outcomes({install, use}).at(u"tools"_qs), CheckOutcome::NotVerified);
+    const act::Command use{.run = {u"no-such-tool drain"_s}};
+    const act::Command install{.run = {u"true"_s}, .installs = true};
+    EXPECT_EQ(outcomes({use, install}).at(u"tools"_s), CheckOutcome::Failed);
+    EXPECT_EQ(outcomes({install, use}).at(u"tools"_s), CheckOutcome::NotVerified);
 }
 
 TEST_F(HostPreflight, AnActionsCheckCanGiveUp)
 {
-    const act::Command gate{.check = {systems::Library::standard().linked(u"give_up"_qs)},
+    const act::Command gate{.check = {systems::Library::standard().linked(u"give_up"_s)},
                             .checkSeconds = 3600};
-    EXPECT_EQ(codeOf(carryOut(*open(), gate)), u"check-failed"_qs);
+    EXPECT_EQ(codeOf(carryOut(*open(), gate)), u"check-failed"_s);
 }
 
 TEST(StandardHostChecks, ApplyToFormatOneAndSpareAServiceThatALaterStepStarts)
 {
-    const act::Command start{.run = {u"systemctl start \"$name\""_qs},
-                             .variables = {{u"name"_qs, u"mydb"_qs}}};
+    const act::Command start{.run = {u"systemctl start \"$name\""_s},
+                             .variables = {{u"name"_s, u"mydb"_s}}};
     const auto isSpared = [](const std::vector<Act>& acts) {
         const auto due =
             systems::dueChecks(*definitionOf(definitionText()), {.acts = acts}, {}, {});

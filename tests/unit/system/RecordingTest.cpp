@@ -17,8 +17,8 @@ TEST(Recording, RedactsSecretsAndNothingElse)
           "0::/system.slice/postgresql@15-main.service", "denied (using password: YES)",
           R"({"token":null})", "password=\nport=1", "key-file=/etc/a.key",
           "gcomm://a:4567,b?pc.wait_prim=no"}) {
-        EXPECT_EQ(systems::check::redactedText(test::text(form).replace(u"%1"_qs, u"swordfish"_qs)),
-                  test::text(form).replace(u"%1"_qs, u"[redacted]"_qs));
+        EXPECT_EQ(systems::check::redactedText(test::text(form).replace(u"%1"_s, u"swordfish"_s)),
+                  test::text(form).replace(u"%1"_s, u"[redacted]"_s));
     }
 }
 
@@ -27,12 +27,12 @@ TEST(Recording, KeepsEveryCharacterOfAnAnswer)
     const test::TempDir folder;
     for (const char* text : {"a\tb\n", "a\n\n", " a\nb", "a\r\nb\r\n", "a\n  ", "a\n \n",
                              "a\n\n\t# b\n---\n", "{\"ä\": 1}", "\x1b[0m\n", "null", "\n"}) {
-        const QJsonObject answers{{u"a"_qs, QJsonObject{{u"text"_qs, QString::fromUtf8(text)},
-                                                        {u"status"_qs, QJsonValue()}}}};
+        const QJsonObject answers{{u"a"_s, QJsonObject{{u"text"_s, QString::fromUtf8(text)},
+                                                       {u"status"_s, QJsonValue()}}}};
         const QByteArray saved =
-            systems::check::recordingText({.poll = {answers, {{u"ready"_qs, true}}}}).value();
+            systems::check::recordingText({.poll = {answers, {{u"ready"_s, true}}}}).value();
         const auto read = systems::check::readRecording(*definitionOf(definitionText()),
-                                                        folder.write(u"a.yaml"_qs, saved));
+                                                        folder.write(u"a.yaml"_s, saved));
         EXPECT_TRUE(read && read->poll.answers == answers) << saved.toStdString();
     }
 }
@@ -42,8 +42,8 @@ protected:
     std::string ctl(const QString& words, int exitCode)
     {
         const auto outcome =
-            test::runProgram(test::buildPath(u"bin/quoratectl"_qs),
-                             QStringList{u"--home"_qs, path("home")} + words.split(u' '));
+            test::runProgram(test::buildPath(u"bin/quoratectl"_s),
+                             QStringList{u"--home"_s, path("home")} + words.split(u' '));
         std::string printed = outcome.output.toStdString() + outcome.errors.toStdString();
         EXPECT_EQ(outcome.exitCode, exitCode) << printed;
         return printed;
@@ -54,11 +54,11 @@ TEST_F(SystemCommands, MistakesInFormat1AreWarningsUnlessStrict)
 {
     QByteArray yaml = definitionText("logs: cat $file");
     write("home/systems/x/system.yaml", yaml);
-    EXPECT_THAT(ctl(u"system check x"_qs, 0),
+    EXPECT_THAT(ctl(u"system check x"_s, 0),
                 testing::ContainsRegex("Warning: .*file is not provided"));
-    ctl(u"system check x --strict"_qs, 1);
+    ctl(u"system check x --strict"_s, 1);
     write("home/systems/x/system.yaml", yaml.replace("format: 1", "format: 2"));
-    ctl(u"system check x"_qs, 1);
+    ctl(u"system check x"_s, 1);
 }
 
 TEST_F(SystemCommands, NamesOfTheLibraryAreWarningsEvenIfStrict)
@@ -66,7 +66,7 @@ TEST_F(SystemCommands, NamesOfTheLibraryAreWarningsEvenIfStrict)
     write("home/systems/x/system.yaml",
           definitionText("logs: check_space; has_systemd").replace("format: 1", "format: 2"));
     write("home/systems/x/functions.sh", "check_space() { :; }\n");
-    EXPECT_THAT(ctl(u"system check x --strict"_qs, 0),
+    EXPECT_THAT(ctl(u"system check x --strict"_s, 0),
                 testing::AllOf(testing::ContainsRegex("Warning: .*also has .*check_space"),
                                testing::ContainsRegex("Warning: .*has_systemd. is a private")));
 }
@@ -86,17 +86,17 @@ discover:
     write("pin", "swordfish");
     QFile::setPermissions(path("pin"), QFile::ReadOwner);
     const QString record =
-        u"system test x a --accept-system --record --setting zone=east --secret pin="_qs
+        u"system test x a --accept-system --record --setting zone=east --secret pin="_s
         + path("pin");
     EXPECT_THAT(ctl(record, 0), testing::ContainsRegex("port +[dD]iscovered +71"));
     const std::string saved = read("home/systems/x/tests/a-ready.yaml").toStdString();
     EXPECT_THAT(saved, testing::HasSubstr("verdict: ready"));
     EXPECT_THAT(saved, testing::Not(testing::ContainsRegex("swordfish|herring")));
     ctl(record, 0);
-    EXPECT_THAT(ctl(u"system check x"_qs, 0), testing::HasSubstr("2 recordings"));
+    EXPECT_THAT(ctl(u"system check x"_s, 0), testing::HasSubstr("2 recordings"));
 
     write("home/systems/x/system.yaml", yaml.replace(".b.pairs", "(.b.pairs | map_values(. + 1))"));
-    EXPECT_THAT(ctl(u"system check x"_qs, 1), testing::HasSubstr("a-ready.yaml"));
+    EXPECT_THAT(ctl(u"system check x"_s, 1), testing::HasSubstr("a-ready.yaml"));
     EXPECT_THAT(ctl(record, 1), testing::HasSubstr("Response b: status 0\nport=71"));
 }
 

@@ -17,7 +17,7 @@ protected:
     static QString outcome(QFuture<Result<T>> answer)
     {
         const auto result = waitFor(std::move(answer));
-        return result ? u"ok"_qs : result.error().code;
+        return result ? u"ok"_s : result.error().code;
     }
     /// Each of these uses a new console.
     QString publish(const RunRecord& record)
@@ -40,19 +40,19 @@ protected:
     void addThirdHost()
     {
         write("c/logins", "");
-        opening.file.nodes.push_back({NodeId{u"c"_qs}, u"c"_qs, QUrl(u"ssh://c"_qs)});
+        opening.file.nodes.push_back({NodeId{u"c"_s}, u"c"_s, QUrl(u"ssh://c"_s)});
     }
 
-    const RunId origin{u"r1"_qs};
-    const Epoch anna{origin, 1, origin, u"anna"_qs};
-    const Epoch ben{origin, 2, RunId{u"r2"_qs}, u"ben o'hara"_qs};
+    const RunId origin{u"r1"_s};
+    const Epoch anna{origin, 1, origin, u"anna"_s};
+    const Epoch ben{origin, 2, RunId{u"r2"_s}, u"ben o'hara"_s};
     const QByteArray plan = "title: it's $(not) run\n";
     const QByteArray off = "No route to host";
 };
 
 TEST_F(NodeRecords, AColleagueReadsThePlanAndTheRecordAndNobodyElseCan)
 {
-    const RunRecord record{.epoch = anna, .title = u"It's `x` \\n"_qs};
+    const RunRecord record{.epoch = anna, .title = u"It's `x` \\n"_s};
     publish(record);
     const auto colleague = polled();
     EXPECT_TRUE(of(colleague).known().at(0).record == record);
@@ -69,30 +69,30 @@ TEST_F(NodeRecords, AColleagueReadsThePlanAndTheRecordAndNobodyElseCan)
 TEST_F(NodeRecords, AReplacedCoordinatorCanDoNothingEvenWithoutALeaseInItsWay)
 {
     const auto first = open();
-    const QString owner = u"anna, run r1"_qs;
+    const QString owner = u"anna, run r1"_s;
     of(first).actAs(anna);
     publish({.epoch = anna});
-    EXPECT_EQ(outcome(first->acquireLease(owner, {}, {})), u"ok"_qs);
-    EXPECT_EQ(takeOver(ben), u"lease-held"_qs);
-    EXPECT_EQ(outcome(of(first).confirm(anna, false)), u"ok"_qs);
+    EXPECT_EQ(outcome(first->acquireLease(owner, {}, {})), u"ok"_s);
+    EXPECT_EQ(takeOver(ben), u"lease-held"_s);
+    EXPECT_EQ(outcome(of(first).confirm(anna, false)), u"ok"_s);
     QFile::remove(path("a/quorate/lease"));
     QFile::remove(path("b/quorate/lease"));
-    ASSERT_EQ(takeOver(ben), u"ok"_qs);
+    ASSERT_EQ(takeOver(ben), u"ok"_s);
 
-    const act::Command job{.run = {u"echo ran >>\"$QUORATE_DIR/../ran\""_qs}};
-    EXPECT_EQ(carryOut(*first, job, u"r1/1"_qs).error, takenOverError(ben));
+    const act::Command job{.run = {u"echo ran >>\"$QUORATE_DIR/../ran\""_s}};
+    EXPECT_EQ(carryOut(*first, job, u"r1/1"_s).error, takenOverError(ben));
     EXPECT_EQ(outcome(first->renewLease(owner, {})), kTakenOver);
     EXPECT_EQ(outcome(of(first).confirm(anna, true)), kTakenOver);
     EXPECT_EQ(publish({.epoch = anna, .endedAt = clock->now()}), kTakenOver);
-    EXPECT_EQ(takeOver({origin, 2, RunId{u"r3"_qs}, u"rival"_qs}), kTakenOver);
+    EXPECT_EQ(takeOver({origin, 2, RunId{u"r3"_s}, u"rival"_s}), kTakenOver);
     EXPECT_EQ(read("a/ran") + read("a/quorate/lease"), "");
     EXPECT_FALSE(seen().record.endedAt);
 
     const auto second = open();
     of(second).actAs(ben);
-    EXPECT_EQ(carryOut(*second, job, u"r1/1"_qs).state, OperationStatus::State::Succeeded);
+    EXPECT_EQ(carryOut(*second, job, u"r1/1"_s).state, OperationStatus::State::Succeeded);
     EXPECT_EQ(read("a/ran"), "ran\n");
-    EXPECT_EQ(outcome(first->acquireLease(u"anna, run r9"_qs, {}, {})), u"ok"_qs);
+    EXPECT_EQ(outcome(first->acquireLease(u"anna, run r9"_s, {}, {})), u"ok"_s);
 }
 
 TEST_F(NodeRecords, ATakeOverNeedsAMajorityAndLaterReachesTheRest)
@@ -101,11 +101,11 @@ TEST_F(NodeRecords, ATakeOverNeedsAMajorityAndLaterReachesTheRest)
     publish({.epoch = anna});
     write("b/refusal", off);
     write("c/refusal", off);
-    EXPECT_EQ(takeOver(ben, {b}), u"no-majority"_qs);
-    EXPECT_EQ(outcome(of(open()).confirm(anna, false)), u"epoch-unconfirmed"_qs);
-    EXPECT_EQ(outcome(of(open()).confirm(anna, true)), u"ok"_qs);
+    EXPECT_EQ(takeOver(ben, {b}), u"no-majority"_s);
+    EXPECT_EQ(outcome(of(open()).confirm(anna, false)), u"epoch-unconfirmed"_s);
+    EXPECT_EQ(outcome(of(open()).confirm(anna, true)), u"ok"_s);
     QFile::remove(path("b/refusal"));
-    EXPECT_EQ(takeOver(ben), u"ok"_qs);
+    EXPECT_EQ(takeOver(ben), u"ok"_s);
     QFile::remove(path("c/refusal"));
     publish({.epoch = ben});
     EXPECT_EQ(read("c/quorate/epochs/r1"), "2 r2 ben o'hara\n");
@@ -115,22 +115,22 @@ TEST_F(NodeRecords, InAPairTheHostThatWasOffCannotVouchForTheFirstCoordinator)
 {
     publish({.epoch = anna});
     write("b/refusal", off);
-    EXPECT_EQ(outcome(of(open()).confirm(anna, false)), u"ok"_qs);
-    EXPECT_EQ(takeOver(ben), u"peer-not-confirmed"_qs);
-    EXPECT_EQ(takeOver(ben, {a}), u"peer-not-confirmed"_qs);
-    EXPECT_EQ(takeOver(ben, {b}), u"ok"_qs);
+    EXPECT_EQ(outcome(of(open()).confirm(anna, false)), u"ok"_s);
+    EXPECT_EQ(takeOver(ben), u"peer-not-confirmed"_s);
+    EXPECT_EQ(takeOver(ben, {a}), u"peer-not-confirmed"_s);
+    EXPECT_EQ(takeOver(ben, {b}), u"ok"_s);
     QFile::rename(path("b/refusal"), path("a/refusal"));
     write("b/quorate/runs/r1/record",
           read("b/quorate/runs/r1/record").replace("\n{", "-earlier-boot\n{"));
-    EXPECT_EQ(outcome(of(open()).confirm(anna, false)), u"epoch-unconfirmed"_qs);
+    EXPECT_EQ(outcome(of(open()).confirm(anna, false)), u"epoch-unconfirmed"_s);
 }
 
 TEST_F(NodeRecords, AnEpochThatCannotBeStoredIsNoTakeOverButARecordMayFail)
 {
     write("b/quorate/runs", "not a folder");
-    EXPECT_EQ(publish({.epoch = anna}), u"ok"_qs);
-    EXPECT_EQ(takeOver(ben, {b}), u"no-majority"_qs);
-    EXPECT_EQ(outcome(of(open()).confirm(anna, false)), u"ok"_qs)
+    EXPECT_EQ(publish({.epoch = anna}), u"ok"_s);
+    EXPECT_EQ(takeOver(ben, {b}), u"no-majority"_s);
+    EXPECT_EQ(outcome(of(open()).confirm(anna, false)), u"ok"_s)
         << "a failed take-over must not stop the run";
 }
 
@@ -139,7 +139,7 @@ TEST_F(NodeRecords, AHostThatMissedTheEndNeverRevivesTheRun)
     publish({.epoch = anna});
     write("b/refusal", off);
     const auto end = [this](int number) {
-        const RunId id{u"r%1"_qs.arg(number)};
+        const RunId id{u"r%1"_s.arg(number)};
         clock->advance(Seconds(1));
         outcome(of(polled()).publish({.epoch = {id, 1, id}, .endedAt = clock->now()}, plan, true));
     };
@@ -160,7 +160,7 @@ TEST_F(NodeRecords, ADamagedRecordIsReadElsewhereOrReportedAndCanBeDiscarded)
     EXPECT_TRUE(seen().problem.isEmpty());
     write("b/quorate/runs/r1/record", "");
     EXPECT_FALSE(seen().problem.isEmpty());
-    EXPECT_EQ(takeOver({origin, 2, {}, u"ben"_qs}), u"ok"_qs);
+    EXPECT_EQ(takeOver({origin, 2, {}, u"ben"_s}), u"ok"_s);
     EXPECT_TRUE(seen().highest.run.isEmpty());
 }
 

@@ -60,7 +60,7 @@ protected:
 
     void openCluster()
     {
-        const Definition definition = parseDefinition(system, u"system.yaml"_qs).value();
+        const Definition definition = parseDefinition(system, u"system.yaml"_s).value();
         snapshot.identity.rules = definition.rules;
         snapshot.identity.definitionSha256 = definition.sha256;
         options.definitionDigest = definition.digest;
@@ -69,8 +69,8 @@ protected:
 
     [[nodiscard]] procedure::Procedure readProcedure() const
     {
-        const Definition definition = parseDefinition(system, u"system.yaml"_qs).value();
-        return procedure::parseProcedure(upgrade, u"upgrade.yaml"_qs,
+        const Definition definition = parseDefinition(system, u"system.yaml"_s).value();
+        return procedure::parseProcedure(upgrade, u"upgrade.yaml"_s,
                                          [&definition](const QString&) { return &definition; })
             .value();
     }
@@ -154,14 +154,14 @@ TEST_F(SavedPlan, CannotBringItsOwnCommandWhateverItClaims)
         claim(forged);
         forged.package = current.package; // its local path would be the first line that differs
         ASSERT_EQ(verdictOn(forged), "accepted");
-        std::get<act::Command>(forged.steps.front().act.value()).run.text = u"reboot"_qs;
+        std::get<act::Command>(forged.steps.front().act.value()).run.text = u"reboot"_s;
         EXPECT_THAT(verdictOn(forged), testing::HasSubstr("has \"reboot\", but a new plan"));
     }
 }
 
 TEST_F(SavedPlan, OnAChangedClusterIsOutOfDateAlthoughItsFileWasReworded)
 {
-    snapshot.identity.name = u"other"_qs;
+    snapshot.identity.name = u"other"_s;
     expectAfter(upgrade, "title: ", "title: Now ", "plan-outdated");
 }
 
@@ -183,13 +183,13 @@ TEST_F(SavedPlan, AFormerHashVouchesForARewordedScript)
 
 TEST_F(SavedPlan, OfTheReleaseIsOutOfDateWithTheShippedDefinition)
 {
-    const DefinitionPtr shipped = readDefinition(u":/quorate/systems/etcd"_qs).value();
+    const DefinitionPtr shipped = readDefinition(u":/quorate/systems/etcd"_s).value();
     snapshot.identity.definitionSha256 = shipped->sha256;
     options.definitionDigest = shipped->digest;
     const procedure::Procedure now = standardProcedures(*shipped).at(released.procedure).value();
     const auto judged = judgePlan(released, &now, snapshot, package, options);
     ASSERT_FALSE(judged);
-    EXPECT_EQ(judged.error().code, u"plan-outdated"_qs);
+    EXPECT_EQ(judged.error().code, u"plan-outdated"_s);
     EXPECT_THAT(judged.error().cure.english().toStdString(),
                 testing::StartsWith("Create a new plan"));
 }
@@ -197,7 +197,7 @@ TEST_F(SavedPlan, OfTheReleaseIsOutOfDateWithTheShippedDefinition)
 /// A definition that comes to execute something else leaves this list and load/Released.cpp.
 TEST(ReleasedDefinitions, StillExecuteWhatTheirPlansExpect)
 {
-    const auto definition = readDefinition(u":/quorate/systems/mss-legacy"_qs);
+    const auto definition = readDefinition(u":/quorate/systems/mss-legacy"_s);
     EXPECT_EQ(definition.value()->formerSha256.size(), 1);
 }
 

@@ -14,7 +14,7 @@ protected:
     /// Chooses a stand-in for ssh that runs `script` instead of logging in.
     void choose(const QByteArray& version, const QByteArray& script) const
     {
-        const QString path = folder.write(u"Program Files/ssh"_qs,
+        const QString path = folder.write(u"Program Files/ssh"_s,
                                           "#!/bin/sh\ncase $1 in -G) exit ;; -V) echo " + version
                                               + ", LibreSSL 2.6.5 >&2; exit ;; esac\n" + script);
         QFile::setPermissions(path, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
@@ -30,8 +30,8 @@ protected:
             },
             nullptr);
         QObject owner;
-        return test::waitFor(runBare({{.host = u"a"_qs, .config = config}, prompts, &owner},
-                                     u"true"_qs, Seconds(60)));
+        return test::waitFor(
+            runBare({{.host = u"a"_s, .config = config}, prompts, &owner}, u"true"_s, Seconds(60)));
     }
 
     [[nodiscard]] static std::string failureOf(const Result<Output>& login)
@@ -59,7 +59,7 @@ TEST_F(SshProgram, IsNamedIfItDropsTheQuestionOrIsMissing)
 {
     choose("OpenSSH_for_Windows_7.7p1", R"("$SSH_ASKPASS"; exit 255)");
     EXPECT_THAT(failureOf(logIn()), testing::HasSubstr("(OpenSSH_for_Windows_7.7p1) does not"));
-    qputenv("QUORATE_SSH", folder.path(u"no-such-ssh"_qs).toUtf8());
+    qputenv("QUORATE_SSH", folder.path(u"no-such-ssh"_s).toUtf8());
     EXPECT_THAT(failureOf(logIn()), testing::HasSubstr("no-such-ssh"));
 }
 
@@ -69,7 +69,7 @@ TEST_F(SshProgram, ACutAtSudoIsNoDenialOnWindows)
         "OpenSSH_for_Windows_9.5p1",
         R"(read -r line; read -r command marker; printf %s "${marker%R}S"; exec cat >/dev/null)");
     Prompts prompts({}, nullptr);
-    Client client({.host = u"a"_qs, .sudo = true}, prompts, nullptr);
+    Client client({.host = u"a"_s, .sudo = true}, prompts, nullptr);
     test::ValueSpy<> spoke(&client.process(), &QProcess::readyReadStandardOutput);
     test::ValueSpy<int, Error> ended(&client, &Client::ended);
     client.start();
@@ -82,30 +82,30 @@ TEST_F(SshProgram, ACutAtSudoIsNoDenialOnWindows)
 /// With the real ssh. The first jump host is a command that only leaves a mark.
 TEST_F(SshProgram, ReachesJumpHostsFromAFolderWithSpaces)
 {
-    const QString mark = folder.path(u"reached"_qs);
+    const QString mark = folder.path(u"reached"_s);
     const QByteArray outer =
         "\nHost outer\nProxyCommand touch " + mark.toUtf8() + "\nHost *\nProxyCommand false\n";
     for (const QByteArray hops :
          {"outer,inner", "inner\nHost inner\nProxyJump outer", "%p@outer"}) {
         const auto login =
-            logIn(folder.write(u"Jane O'Doe (IT)/config"_qs, "Host a\nProxyJump " + hops + outer));
+            logIn(folder.write(u"Jane O'Doe (IT)/config"_s, "Host a\nProxyJump " + hops + outer));
         EXPECT_TRUE(QFile::remove(mark)) << hops.toStdString() << ": " << failureOf(login);
     }
     EXPECT_THAT(
-        failureOf(logIn(folder.write(u"my config"_qs, "Host a\nProxyJump outer,inner" + outer))),
+        failureOf(logIn(folder.write(u"my config"_s, "Host a\nProxyJump outer,inner" + outer))),
         testing::ContainsRegex("open user config.*Rename the file"));
 }
 
 TEST(SshDiagnosis, NamesTheLocalNetworkSettingOnlyWhereItCanBeTheCause)
 {
     const auto names = [](const QString& why, os::Family system) {
-        return diagnose(u"a"_qs, u"ssh: connect to host a port 22: "_qs + why, false, system)
+        return diagnose(u"a"_s, u"ssh: connect to host a port 22: "_s + why, false, system)
             .cure.english()
             .contains(u"Local Network");
     };
-    EXPECT_TRUE(names(u"No route to host"_qs, os::Family::MacOs));
-    EXPECT_FALSE(names(u"No route to host"_qs, os::Family::Linux));
-    EXPECT_FALSE(names(u"Connection refused"_qs, os::Family::MacOs));
+    EXPECT_TRUE(names(u"No route to host"_s, os::Family::MacOs));
+    EXPECT_FALSE(names(u"No route to host"_s, os::Family::Linux));
+    EXPECT_FALSE(names(u"Connection refused"_s, os::Family::MacOs));
 }
 
 } // namespace

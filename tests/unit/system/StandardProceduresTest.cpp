@@ -14,9 +14,9 @@ protected:
     /// `more` continues the actions, from line 11 on.
     void define(const QByteArray& more, const char* format = "format: 2")
     {
-        folder.write(u"system.yaml"_qs, platform::described::definitionText(
-                                            "actions:\n  restart: {run: 'true'}\n" + more)
-                                            .replace("format: 1", format));
+        folder.write(u"system.yaml"_s, platform::described::definitionText(
+                                           "actions:\n  restart: {run: 'true'}\n" + more)
+                                           .replace("format: 1", format));
         const auto definition = readDefinition(folder.path());
         ASSERT_TRUE(definition) << definition.error().message.english().toStdString();
         found.clear();
@@ -30,9 +30,9 @@ protected:
 
     void writeRestart(const QByteArray& more)
     {
-        folder.write(u"own.yaml"_qs, "format: 1\nid: x-restart\ntitle: Own\nsystem: x\nsteps: "
-                                     "[once: {steps: [{do: checks, title: C, limit: 1 s}]}]\n"
-                                         + more);
+        folder.write(u"own.yaml"_s, "format: 1\nid: x-restart\ntitle: Own\nsystem: x\nsteps: "
+                                    "[once: {steps: [{do: checks, title: C, limit: 1 s}]}]\n"
+                                        + more);
         define({});
     }
 
@@ -74,7 +74,7 @@ TEST_F(StandardProcedures, ExistOnlyWithTheirActionsAndInFormat2)
     define("  patch-os: {run: 'true'}\n");
     EXPECT_EQ(found.size() + invalid.size(), 1U);
     EXPECT_EQ(stepsOf("x-restart"), "checks gate restart wait-back checks");
-    EXPECT_EQ(found.at("x-restart").title.english(), u"Restart X, one node at a time"_qs);
+    EXPECT_EQ(found.at("x-restart").title.english(), u"Restart X, one node at a time"_s);
     define("procedures: {restart: ~}\n");
     EXPECT_EQ(found.size() + invalid.size(), 0U);
     define({}, "format: 1");
@@ -100,7 +100,7 @@ procedures:
               "take-backup checks gate move drain+ install wait-back resume- finish checks");
     EXPECT_EQ(stepsOf("x-restart"), "checks gate move drain+ restart resume- wait-back checks");
     const procedure::StepTemplate& move = found.at("x-restart").blocks.at(0).steps.at(2);
-    EXPECT_EQ(move.title.english(), u"Move it"_qs);
+    EXPECT_EQ(move.title.english(), u"Move it"_s);
     EXPECT_EQ(move.limit, Seconds(7));
     EXPECT_EQ(checksOf("x-apt"),
               "all-nodes-ready quorum-margin no-disagreements no-foreign-work node-conditions "
@@ -129,7 +129,7 @@ TEST_F(StandardProcedures, GiveWayToAFileEvenIfItIsInvalid)
     EXPECT_EQ(stepsOf("x-restart"), "checks");
     writeRestart("undo: [");
     EXPECT_TRUE(found.empty());
-    EXPECT_TRUE(invalid.contains({u"x-restart"_qs}));
+    EXPECT_TRUE(invalid.contains({u"x-restart"_s}));
 }
 
 TEST_F(StandardProcedures, AddNothingToAWholeProcedureInTheDefinition)

@@ -13,7 +13,7 @@ Result<Definition> definitionWithTasks(const QByteArray& more)
                            "actions: {halt: {run: halt}, look: {check: ls}, set-property: {run: "
                            "put, takes-node-away: false}}\n"
                                + more,
-                           u"system.yaml"_qs);
+                           u"system.yaml"_s);
 }
 
 TEST(Tasks, MistakesAndWaysAroundTheGateAreRejected)

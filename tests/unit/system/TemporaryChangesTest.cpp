@@ -16,13 +16,13 @@ void addUntrackedSteps(const procedure::Block& block, const QString& owner, Step
 {
     static const QRegularExpression switches(
         uR"((^|[.,] |and |then )(disable|enable|block|pause|suspend|stop|start SSH|(shut|power) (down|off))"
-        uR"(|(turn|switch) (\S+ )?(on|off)|take \S+ out of|set .* to 0)\b)"_qs,
+        uR"(|(turn|switch) (\S+ )?(on|off)|take \S+ out of|set .* to 0)\b)"_s,
         QRegularExpression::CaseInsensitiveOption);
     for (const procedure::StepTemplate& step : block.steps) {
         const auto* manual = step.act ? std::get_if<act::Manual>(&*step.act) : nullptr;
         if (manual != nullptr && !step.opensObligation && !step.closesObligation
             && Text::sentences({step.title, manual->instructions}).english().contains(switches)) {
-            names.insert((owner + u": "_qs + step.title.english()).toStdString());
+            names.insert((owner + u": "_s + step.title.english()).toStdString());
         }
     }
     for (const procedure::Block& inner : block.blocks) {
@@ -33,7 +33,7 @@ void addUntrackedSteps(const procedure::Block& block, const QString& owner, Step
 TEST(TemporaryChanges, EveryManualStepThatMakesOneOpensACleanupTask)
 {
     StepNames untracked;
-    for (const auto& [id, folder] : definitionFolders(u":/none"_qs)) {
+    for (const auto& [id, folder] : definitionFolders(u":/none"_s)) {
         for (const auto& read : readProcedures(*readDefinition(folder).value())) {
             addUntrackedSteps({.steps = {}, .blocks = read.value().blocks}, read.value().id.value,
                               untracked);

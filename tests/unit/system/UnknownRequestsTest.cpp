@@ -23,19 +23,19 @@ protected:
     QString verdictOf(const QString& expression, const std::optional<QJsonObject>& input)
     {
         if (!input) {
-            return u"blocks"_qs;
+            return u"blocks"_s;
         }
-        static const QRegularExpression variable(uR"(\$(\w+))"_qs);
-        Variables variables{{u"old_node"_qs, u"host-1"_qs}, {u"new_node"_qs, u"host-1"_qs}};
+        static const QRegularExpression variable(uR"(\$(\w+))"_s);
+        Variables variables{{u"old_node"_s, u"host-1"_s}, {u"new_node"_s, u"host-1"_s}};
         for (const auto& match : variable.globalMatch(expression)) {
-            variables.emplace(match.captured(1), u"1"_qs);
+            variables.emplace(match.captured(1), u"1"_s);
         }
         const auto value = waitFor(jq.evaluate(expression, *input, variables));
         if (!value) {
             const bool isExcused = value.error().message.english().contains(u"Not verified: ");
-            return isExcused ? u"is not verified"_qs : u"blocks"_qs;
+            return isExcused ? u"is not verified"_s : u"blocks"_s;
         }
-        return value->isNull() || *value == QJsonValue(false) ? u"blocks"_qs : u"passes"_qs;
+        return value->isNull() || *value == QJsonValue(false) ? u"blocks"_s : u"passes"_s;
     }
 
     /// What an expression sees of a poll; nullopt if the poll fails, and the request with it.
@@ -46,7 +46,7 @@ protected:
             return std::nullopt;
         }
         const QJsonObject answers = inputOf(definition->answers, recording.poll.answers, true);
-        return QJsonObject{{u"ok"_qs, true}, {u"answers"_qs, answers}, {u"result"_qs, *result}};
+        return QJsonObject{{u"ok"_s, true}, {u"answers"_s, answers}, {u"result"_s, *result}};
     }
 
     /// The expressions that decide in checks, by field.
@@ -87,7 +87,7 @@ protected:
                 broken.poll.answers[name] = response;
                 const auto poll = pollOf(broken);
                 for (const auto& [field, expression] : deciding) {
-                    judge(field + u", "_qs + name + u' ' + fault, verdictOf(expression, poll),
+                    judge(field + u", "_s + name + u' ' + fault, verdictOf(expression, poll),
                           usual[expression]);
                 }
             }
@@ -98,15 +98,15 @@ protected:
     {
         ++combinations;
         if (verdict != u"blocks" && verdict != usual) {
-            wrong.insert((combination + u": "_qs + verdict).toStdString());
+            wrong.insert((combination + u": "_s + verdict).toStdString());
         }
     }
 
     static std::map<QString, QJsonObject> faults(bool isRequest)
     {
-        return {{u"missing"_qs, {{u"status"_qs, QJsonValue()}, {u"error"_qs, u"No response"_qs}}},
-                {u"fails"_qs, {{u"status"_qs, isRequest ? 500 : 1}}},
-                {u"empty"_qs, {{u"text"_qs, QString()}}}};
+        return {{u"missing"_s, {{u"status"_s, QJsonValue()}, {u"error"_s, u"No response"_s}}},
+                {u"fails"_s, {{u"status"_s, isRequest ? 500 : 1}}},
+                {u"empty"_s, {{u"text"_s, QString()}}}};
     }
 
     const QString id = test::text(GetParam());
@@ -118,7 +118,7 @@ protected:
 
 TEST_P(UnknownRequests, NeverLetACheckPass)
 {
-    const QDir recordings(test::sourcePath(u"tests/recordings/"_qs + id));
+    const QDir recordings(test::sourcePath(u"tests/recordings/"_s + id));
     for (const QString& file : recordings.entryList(QDir::Files)) {
         breakPolls(readRecording(*definition, recordings.filePath(file)).value());
     }
@@ -126,17 +126,17 @@ TEST_P(UnknownRequests, NeverLetACheckPass)
     for (const auto& [field, expression] : expressions(false)) {
         for (const auto& [fault, response] : faults(true)) {
             const QJsonObject input = inputOf(asked, {{id, response}}, false)[id].toObject();
-            judge(field + u", response "_qs + fault, verdictOf(expression, input));
+            judge(field + u", response "_s + fault, verdictOf(expression, input));
         }
     }
     RecordProperty("combinations", combinations);
     EXPECT_GT(combinations, 0);
     // In these, the status alone is the answer.
     const std::multimap<QString, std::string> excused{
-        {u"mss-legacy"_qs, "actions.master-is-down.check, master missing: passes"},
-        {u"mss-legacy"_qs, "actions.page-answers.check, page empty: passes"},
-        {u"mss-linux"_qs, "actions.is-serving.check, api empty: passes"},
-        {u"mss-vm"_qs, "actions.is-serving.check, ping empty: passes"}};
+        {u"mss-legacy"_s, "actions.master-is-down.check, master missing: passes"},
+        {u"mss-legacy"_s, "actions.page-answers.check, page empty: passes"},
+        {u"mss-linux"_s, "actions.is-serving.check, api empty: passes"},
+        {u"mss-vm"_s, "actions.is-serving.check, ping empty: passes"}};
     for (const auto& [system, combination] : excused) {
         if (system == id) {
             EXPECT_EQ(wrong.erase(combination), 1U) << "needs no excuse: " << combination;

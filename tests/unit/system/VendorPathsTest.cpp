@@ -16,10 +16,9 @@ class CipherTrustPaths : public testing::Test {
 protected:
     void choose(const char* method)
     {
-        const DefinitionPtr definition =
-            readDefinition(u":/quorate/systems/ciphertrust"_qs).value();
+        const DefinitionPtr definition = readDefinition(u":/quorate/systems/ciphertrust"_s).value();
         QFile file(
-            u":/quorate/systems/ciphertrust/ciphertrust-%1.yaml"_qs.arg(QLatin1String(method)));
+            u":/quorate/systems/ciphertrust/ciphertrust-%1.yaml"_s.arg(QLatin1String(method)));
         ASSERT_TRUE(file.open(QIODevice::ReadOnly));
         chosen =
             procedure::parseProcedure(file.readAll(), file.fileName(),
@@ -39,7 +38,7 @@ protected:
             return "refused";
         }
         procedure::Plan plan;
-        plan.order = {NodeId{u"a"_qs}};
+        plan.order = {NodeId{u"a"_s}};
         plan.sourceVersions[plan.order.front()] = release(from);
         plan.targetVersion = release(to);
         procedure::detail::addNotices(plan, chosen, std::nullopt);

@@ -15,12 +15,12 @@ namespace {
 
 DefinitionPtr vendorSystem(const char* id)
 {
-    return readDefinition(u":/quorate/systems/"_qs + QLatin1String(id)).value();
+    return readDefinition(u":/quorate/systems/"_s + QLatin1String(id)).value();
 }
 
 TEST(VendorSteps, ReferOnlyToTasksThatTheSystemCanDo)
 {
-    const QRegularExpression reference(u"the task ([a-z-]+)"_qs);
+    const QRegularExpression reference(u"the task ([a-z-]+)"_s);
     for (const char* id : {"mss-linux", "mss-vm", "mss-legacy"}) {
         QStringList offered;
         TextList steps;
@@ -60,7 +60,7 @@ ClusterSnapshot threeAppliances(const Definition& definition)
 TEST(VendorSteps, AReleasedRebootPlanStillRunsAndGetsTheGracefulSteps)
 {
     const DefinitionPtr definition = vendorSystem("mss-vm");
-    const auto reboot = standardProcedures(*definition).at({u"mss-vm-reboot"_qs}).value();
+    const auto reboot = standardProcedures(*definition).at({u"mss-vm-reboot"_s}).value();
     const ClusterSnapshot snapshot = threeAppliances(*definition);
     procedure::PlanOptions options;
     options.definitionDigest = definition->digest;
@@ -69,7 +69,7 @@ TEST(VendorSteps, AReleasedRebootPlanStillRunsAndGetsTheGracefulSteps)
     const auto instructionsOf = [](procedure::Plan& plan) -> Text& {
         return std::get<act::Manual>(plan.steps.at(2).act.value()).instructions;
     };
-    instructionsOf(*saved) = Text::fromData(u"Follow the steps for a graceful reboot."_qs);
+    instructionsOf(*saved) = Text::fromData(u"Follow the steps for a graceful reboot."_s);
     EXPECT_FALSE(judgePlan(*saved, &reboot, snapshot, std::nullopt, options));
 
     saved->procedureSha256 =
@@ -89,10 +89,10 @@ std::string withPorts(const HostCheck& check, const char* taken, const char* clo
         firewall-cmd() {
           case $* in *=eth0) echo dmz ;; *"=dmz --query-port=%2/tcp") false ;; esac
         }
-    )sh"_qs.arg(QLatin1String(taken), QLatin1String(closed));
+    )sh"_s.arg(QLatin1String(taken), QLatin1String(closed));
     QProcess shell;
     shell.setProcessChannelMode(QProcess::MergedChannels);
-    shell.start(u"bash"_qs, {u"-ec"_qs, host + check.run.text});
+    shell.start(u"bash"_s, {u"-ec"_s, host + check.run.text});
     EXPECT_TRUE(shell.waitForFinished());
     return std::to_string(shell.exitCode()) + ' ' + shell.readAll().trimmed().toStdString();
 }
@@ -101,7 +101,7 @@ TEST(VendorSteps, AnOptionalPortOfMssThatIsTakenOrClosedGivesANote)
 {
     const DefinitionPtr definition = vendorSystem("mss-linux");
     const auto check =
-        std::ranges::find(definition->preflight, u"optional-ports"_qs, &HostCheck::id);
+        std::ranges::find(definition->preflight, u"optional-ports"_s, &HostCheck::id);
     ASSERT_NE(check, definition->preflight.end());
     EXPECT_EQ(check->severity, Severity::Info);
     EXPECT_EQ(withPorts(*check, "80", "80"), "0 ");
