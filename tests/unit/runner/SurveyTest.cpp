@@ -76,7 +76,7 @@ TEST_F(SurveyOfHosts, AfterAPauseNoEarlierResultCounts)
     EXPECT_EQ(timesAsked(plan.order[1]), 1);
 
     m_broken = plan.order[1];
-    ASSERT_TRUE(m_runner->command(run::RunCommand::Retry, u"ops"_s));
+    ASSERT_TRUE(m_runner->command(run::RunCommand::Resume, u"ops"_s));
     driveToFirstAct();
     EXPECT_EQ(m_runner->state().phase, run::RunPhase::Paused);
     EXPECT_EQ(m_runner->state().watch.asked, m_broken);
