@@ -10,6 +10,12 @@ else()
     -Wall -Wextra -Wpedantic -Wshadow -Wold-style-cast -Wnon-virtual-dtor -Woverloaded-virtual
     -Werror=switch -Werror=return-type -Werror=unused-result)
 endif()
+# We leave out the fields that keep their defaults, and clang warns of that from version 19 on.
+include(CheckCXXCompilerFlag)
+check_cxx_compiler_flag(-Wmissing-designated-field-initializers QUORATE_WARNS_OF_OMITTED_FIELDS)
+if(QUORATE_WARNS_OF_OMITTED_FIELDS)
+  target_compile_options(quorate_flags INTERFACE -Wno-missing-designated-field-initializers)
+endif()
 if(WIN32)
   # NOSERVICE keeps a macro of windows.h from renaming act::StartService.
   target_compile_definitions(quorate_flags INTERFACE NOMINMAX NOSERVICE WIN32_LEAN_AND_MEAN _WIN32_WINNT=0x0A00)

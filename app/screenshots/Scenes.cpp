@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/screenshots/Scenes.h"
 
+#include "core/base/Time.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/procedure/load/Loader.h"
 #include "core/service/run/ReportGlue.h"
@@ -304,8 +305,8 @@ QWidget* connectDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme, bool tru
         info.subject = QStringLiteral("gateway.example.com");
         info.issuer = QStringLiteral("gateway.example.com");
         info.names = {QStringLiteral("gateway.example.com"), QStringLiteral("10.20.0.11")};
-        info.notBefore = QDateTime(QDate(2026, 1, 1), QTime(0, 0), Qt::UTC);
-        info.notAfter = QDateTime(QDate(2027, 1, 1), QTime(0, 0), Qt::UTC);
+        info.notBefore = QDateTime(QDate(2026, 1, 1), QTime(0, 0), kUtc);
+        info.notAfter = QDateTime(QDate(2027, 1, 1), QTime(0, 0), kUtc);
         info.keyText = QStringLiteral("EC P-256");
         info.sha256 = samplePackage().sha256;
         info.selfSigned = true;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What an operator sees when something is left over, damaged, changed or unknown.
 #include "app/screenshots/Scenes.h"
+#include "core/base/Time.h"
 
 #include "core/service/run/Rollback.h"
 #include "tests/fixtures/FailedUpgrade.h"
@@ -86,8 +87,8 @@ QWidget* changedCertificate(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     info.subject = QStringLiteral("node-2.example.com");
     info.issuer = info.subject;
     info.names = {info.subject, QStringLiteral("10.20.0.12")};
-    info.notBefore = QDateTime(QDate(2026, 2, 27), QTime(0, 0), Qt::UTC);
-    info.notAfter = QDateTime(QDate(2027, 2, 27), QTime(0, 0), Qt::UTC);
+    info.notBefore = QDateTime(QDate(2026, 2, 27), QTime(0, 0), kUtc);
+    info.notAfter = QDateTime(QDate(2027, 2, 27), QTime(0, 0), kUtc);
     info.keyText = QStringLiteral("EC P-256");
     info.sha256 =
         QByteArray::fromHex("71d3c05e9a2284bb60f71d3c05e9a2284bb60f71d3c05e9a2284bb60f71d3c05");

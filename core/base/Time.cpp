@@ -13,7 +13,7 @@ namespace quorate {
 
 QString toIso(TimePoint time)
 {
-    const auto at = QDateTime::fromMSecsSinceEpoch(time.time_since_epoch().count(), Qt::UTC);
+    const auto at = QDateTime::fromMSecsSinceEpoch(time.time_since_epoch().count(), kUtc);
     return at.toString(Qt::ISODateWithMs);
 }
 

@@ -3,6 +3,8 @@
 
 #include "core/base/Result.h"
 
+#include <QTimeZone>
+
 #include <chrono>
 
 namespace quorate {
@@ -11,6 +13,13 @@ using Millis = std::chrono::milliseconds;
 using Seconds = std::chrono::seconds;
 /// UTC, to the millisecond. All times in snapshots, plans and journals.
 using TimePoint = std::chrono::sys_time<Millis>;
+
+/// UTC for a QDateTime. Newer Qt deprecates the older name, and 6.4 lacks the newer one.
+#if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
+inline constexpr auto kUtc = QTimeZone::UTC;
+#else
+inline constexpr auto kUtc = Qt::UTC;
+#endif
 
 /// "2026-11-21T10:04:05.123Z".
 QString toIso(TimePoint time);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/Time.h"
 #include "core/certificate/Board.h"
 
 #include "core/base/Csv.h"
@@ -15,7 +16,7 @@ constexpr qsizetype kLineMax = 75; ///< bytes, RFC 5545 section 3.1
 
 QString calendarTime(TimePoint time)
 {
-    return QDateTime::fromMSecsSinceEpoch(time.time_since_epoch().count(), Qt::UTC)
+    return QDateTime::fromMSecsSinceEpoch(time.time_since_epoch().count(), kUtc)
         .toString(QStringLiteral("yyyyMMdd'T'HHmmss'Z'"));
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/certificate/LastKnown.h"
 
+#include "core/base/Time.h"
+
 #include <QDateTime>
 
 #include <algorithm>
@@ -53,7 +55,7 @@ std::vector<BoardRow> withLastKnown(std::vector<BoardRow> rows, bool isPartial,
                                     const std::vector<BoardRow>& earlier, TimePoint earlierAt)
 {
     const QString seenAt =
-        QDateTime::fromMSecsSinceEpoch(earlierAt.time_since_epoch().count(), Qt::UTC)
+        QDateTime::fromMSecsSinceEpoch(earlierAt.time_since_epoch().count(), kUtc)
             .toString(QStringLiteral("yyyy-MM-dd HH:mm 'UTC'"));
     std::vector<BoardRow> kept;
     for (const BoardRow& old : earlier) {

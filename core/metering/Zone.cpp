@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/metering/Zone.h"
 
+#include "core/base/Time.h"
 #include "core/metering/Sessions.h"
 
 #include <QDateTime>
@@ -39,7 +40,7 @@ bool isMistakenForUtc(const QTimeZone& zone)
     static const QRegularExpression word(
         QStringLiteral("^(?!(UTC|UCT|GMT|Zulu|Universal|Greenwich)$)[a-z]+$"),
         QRegularExpression::CaseInsensitiveOption);
-    const QDateTime first(QDate(kYearFirst, 1, 1), QTime(0, 0), Qt::UTC);
+    const QDateTime first(QDate(kYearFirst, 1, 1), QTime(0, 0), kUtc);
     return word.match(QString::fromUtf8(zone.id())).hasMatch() && zone.offsetFromUtc(first) == 0
            && !zone.previousTransition(first).atUtc.isValid()
            && !zone.nextTransition(first).atUtc.isValid();
@@ -68,8 +69,8 @@ Zone::Zone()
 Zone::Zone(const QTimeZone& zone)
     : m_name(QString::fromUtf8(zone.id()))
 {
-    const QDateTime first(QDate(kYearFirst, 1, 1), QTime(0, 0), Qt::UTC);
-    const QDateTime last(QDate(kYearLast, 1, 1), QTime(0, 0), Qt::UTC);
+    const QDateTime first(QDate(kYearFirst, 1, 1), QTime(0, 0), kUtc);
+    const QDateTime last(QDate(kYearLast, 1, 1), QTime(0, 0), kUtc);
     m_spans.push_back(
         {std::numeric_limits<qint64>::min(), qint64(zone.offsetFromUtc(first)) * 1000});
     if (zone.hasTransitions()) {
@@ -104,7 +105,7 @@ Zone Zone::system() { return Zone(QTimeZone::systemTimeZone()); }
 
 QString Zone::localText(qint64 utc) const
 {
-    return QDateTime::fromMSecsSinceEpoch(toLocal(utc), Qt::UTC)
+    return QDateTime::fromMSecsSinceEpoch(toLocal(utc), kUtc)
         .toString(QStringLiteral("yyyy-MM-dd HH:mm"));
 }
 

@@ -2,6 +2,7 @@
 #include "ui/metering/ImportController.h"
 
 #include "core/base/PlainFile.h"
+#include "core/base/Time.h"
 #include "core/metering/Merge.h"
 #include "core/metering/report/UsageSheets.h"
 #include "core/metering/store/UsageFile.h"
@@ -209,7 +210,7 @@ void ImportController::setZone(const metering::Zone& zone)
 
 void ImportController::setFirstDay(QDate day)
 {
-    const QDate epoch = QDateTime::fromSecsSinceEpoch(0, Qt::UTC).date();
+    const QDate epoch = QDateTime::fromSecsSinceEpoch(0, kUtc).date();
     m_options.firstDay = day.isValid() ? std::optional(epoch.daysTo(day)) : std::nullopt;
     look();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/metering/UsageWords.h"
 
+#include "core/base/Time.h"
 #include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/DialogParts.h"
@@ -103,7 +104,7 @@ void askZone(const Theme& theme, const QString& current, QWidget* parent,
 }
 QDateTime wallClock(qint64 utc, const metering::Zone& zone)
 {
-    return QDateTime::fromMSecsSinceEpoch(zone.toLocal(utc), Qt::UTC);
+    return QDateTime::fromMSecsSinceEpoch(zone.toLocal(utc), kUtc);
 }
 
 QString timeIn(qint64 utc, const metering::Zone& zone)

@@ -36,7 +36,7 @@ LanguageMenu::LanguageMenu(const UiContext& context, QWidget* parent)
         action->setObjectName(QStringLiteral("language-%1").arg(code));
         action->setCheckable(true);
         action->setChecked(code == chosen);
-        connect(action, &QAction::triggered, this, [this, code = code] { choose(code); });
+        connect(action, &QAction::triggered, this, [this, chosen = code] { choose(chosen); });
     }
 }
 

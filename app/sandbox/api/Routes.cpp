@@ -4,6 +4,7 @@
 #include "app/sandbox/Files.h"
 #include "core/base/Json.h"
 #include "core/base/Secret.h"
+#include "core/base/Time.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -26,7 +27,7 @@ QString requestId(const httplib::Request& in)
 QString httpDate(TimePoint time)
 {
     return QLocale::c().toString(
-        QDateTime::fromMSecsSinceEpoch(time.time_since_epoch().count(), Qt::UTC),
+        QDateTime::fromMSecsSinceEpoch(time.time_since_epoch().count(), kUtc),
         QStringLiteral("ddd, dd MMM yyyy HH:mm:ss 'GMT'"));
 }
 

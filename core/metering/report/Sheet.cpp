@@ -2,6 +2,7 @@
 #include "core/metering/report/Sheet.h"
 
 #include "core/base/Csv.h"
+#include "core/base/Time.h"
 #include "core/metering/Sessions.h"
 
 #include <QDateTime>
@@ -9,7 +10,7 @@
 namespace quorate::report {
 namespace {
 
-QDateTime atUtc(qint64 utc) { return QDateTime::fromMSecsSinceEpoch(utc, Qt::UTC); }
+QDateTime atUtc(qint64 utc) { return QDateTime::fromMSecsSinceEpoch(utc, kUtc); }
 
 QString isoText(const QDateTime& local)
 {

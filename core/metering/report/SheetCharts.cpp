@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/Time.h"
 #include "core/metering/report/SheetPages.h"
 
 #include <QDateTime>
@@ -65,7 +66,7 @@ void drawDates(Pages& pages, const Plot& plot, const metering::Zone& zone)
     for (std::size_t at = 0; at < times.size(); at += (times.size() - 1) / kDateLabelsMax + 1) {
         const qint64 end = at + 1 < times.size() ? times[at + 1] : plot.until;
         const double x = (plot.x(times[at]) + plot.x(end)) / 2;
-        const QDateTime local = QDateTime::fromMSecsSinceEpoch(zone.toLocal(times[at]), Qt::UTC);
+        const QDateTime local = QDateTime::fromMSecsSinceEpoch(zone.toLocal(times[at]), kUtc);
         pages.pdf().drawLine({{x, y}, {x, y + kTickLength}}, kAxisPen);
         pages.put({x, y + kTickLength}, QLocale::c().toString(local, QLatin1String(format)),
                   kNoteFont, Qt::AlignHCenter);

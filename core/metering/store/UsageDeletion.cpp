@@ -4,6 +4,7 @@
 #include "core/base/Error.h"
 #include "core/base/Result.h"
 #include "core/base/Text.h"
+#include "core/base/Time.h"
 #include "core/metering/Names.h"
 #include "core/metering/Reading.h"
 #include "core/metering/Sessions.h"
@@ -170,7 +171,7 @@ TextList deletionRisks(const metering::Usage& sessions, const metering::Usage& d
 {
     const PoolRecords found = poolRecords(sessions, denials, poolNumber(sessions.names(), pool));
     const auto day = [&zone](qint64 time) {
-        const QDate date = QDateTime::fromMSecsSinceEpoch(zone.toLocal(time), Qt::UTC).date();
+        const QDate date = QDateTime::fromMSecsSinceEpoch(zone.toLocal(time), kUtc).date();
         return date.toString(Qt::ISODate);
     };
     TextList risks{found.span.from == metering::kNever

@@ -210,11 +210,12 @@ Async<OperationStatus> NodeAdminPlatform::follow(ActTarget target, OperationId o
     if (!where) {
         return ready<OperationStatus>(fail(where.error()));
     }
-    const auto [node, id] = *where;
+    const NodeClientPtr node = where->first;
+    const OperationId id = where->second;
     const QString path =
         QStringLiteral("/operations/") + QString::fromLatin1(QUrl::toPercentEncoding(id.value));
     return andThen(node->getJson(path, std::move(stop)),
-                   [backups = m_backups, node = node,
+                   [backups = m_backups, node,
                     operation](const QJsonObject& object) -> Result<OperationStatus> {
                        auto answer = decodeOperation(object);
                        if (!answer) {

@@ -27,8 +27,8 @@ void MissingSecrets::retry(TimePoint now, const std::function<void()>& onFound)
     }
     m_retriedAt = now;
     for (const auto& [name, read] : m_reads) {
-        deliver(read(), this, [this, name = name, onFound](const Result<secret::SecretPtr>& found) {
-            if (found && *found && m_reads.contains(name)) {
+        deliver(read(), this, [this, key = name, onFound](const Result<secret::SecretPtr>& found) {
+            if (found && *found && m_reads.contains(key)) {
                 onFound();
             }
         });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/metering/UsageWorkbook.h"
 
+#include "core/base/Time.h"
 #include "tests/fixtures/Packing.h"
 
 #include <QDateTime>
@@ -16,7 +17,7 @@ bool writeUsageWorkbook(const QString& csv, const QString& path)
     if (!in.open(QIODevice::ReadOnly) || !out.open(QIODevice::WriteOnly)) {
         return false;
     }
-    const QDateTime first = QDate(1899, 12, 30).startOfDay(Qt::UTC);
+    const QDateTime first = QDate(1899, 12, 30).startOfDay(kUtc);
     QHash<QByteArray, qsizetype> indexOf;
     QByteArray strings;
     QByteArray rows;

@@ -17,6 +17,7 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QTest>
 #include <QToolButton>
 
 namespace quorate::ui {
@@ -81,7 +82,8 @@ TEST_F(RealDialogs, ALongConfirmationOpensAtItsFirstRisk)
                           .risks = QStringList(kRisks, text("A risk."))},
                          {});
         auto* dialog = window.findChild<QDialog*>(text("confirmDialog"));
-        QApplication::setActiveWindow(dialog);
+        dialog->activateWindow();
+        ASSERT_TRUE(QTest::qWaitForWindowActive(dialog));
         test::drainEvents();
         const QScrollBar* bar = dialog->findChild<QScrollArea*>()->verticalScrollBar();
         EXPECT_GT(bar->maximum(), 0);

@@ -63,7 +63,8 @@ TEST_F(ByKeyboard, TheGuidedUpgradeFromThePackageToItsStart)
     snapshot.outcome = procedure::CheckOutcome::Unknown;
     upgrades.nextChecks = {passed, snapshot};
     open(fixtures::gatewayProd());
-    QApplication::setActiveWindow(window.get());
+    window->activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(window.get()));
     key(Qt::Key_U, Qt::ControlModifier);
     ASSERT_NE(window->upgradePane().wizard(), nullptr);
     EXPECT_EQ(heard(), QStringLiteral("Package file")) << "the focus is where the work is";
@@ -105,7 +106,8 @@ TEST_F(ByKeyboard, TheGuidedUpgradeFromThePackageToItsStart)
 TEST_F(ByKeyboard, EnterOpensANodeAndPressesWhatHasTheFocus)
 {
     open(fixtures::gatewayProd());
-    QApplication::setActiveWindow(window.get());
+    window->activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(window.get()));
     ASSERT_TRUE(tabTo("Nodes", QAccessible::Table));
     key(Qt::Key_Down);
     key(Qt::Key_Return);

@@ -68,7 +68,8 @@ void expectEveryControlHasAName(QWidget& window)
 /// Presses Tab until it is where it began.
 void expectTabReachesEveryControl(QWidget& window)
 {
-    QApplication::setActiveWindow(&window);
+    window.activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&window));
     std::set<const QWidget*> reached;
     for (int presses = 0; presses < kControlsMax; ++presses) {
         QTest::keyClick(QApplication::focusWidget() != nullptr ? QApplication::focusWidget()
@@ -102,7 +103,8 @@ TEST_F(Keyboard, TheFocusIsSeenAtEveryStopOfTheNodes)
     open(fixtures::gatewayProd());
     window->showPane(QStringLiteral("nodesPane"));
     test::drainEvents();
-    QApplication::setActiveWindow(window.get());
+    window->activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(window.get()));
     std::set<const QWidget*> met;
     for (int presses = 0; presses < kControlsMax; ++presses) {
         QWidget* at = QApplication::focusWidget();

@@ -21,6 +21,7 @@
 
 #include <QLineEdit>
 #include <QMouseEvent>
+#include <QTest>
 #include <algorithm>
 #include <utility>
 
@@ -389,7 +390,8 @@ TEST_F(RunPageTest, TheTitleHasNoSelectionBar)
 {
     theme.install(*qApp);
     openRun(fixtures::runAtNodeTwo());
-    QApplication::setActiveWindow(window.get());
+    window->activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(window.get()));
     auto* title = find<QLabel>("runTitle");
     const auto ground = [&] {
         test::drainEvents();

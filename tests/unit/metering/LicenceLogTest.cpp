@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/Time.h"
 #include "core/metering/Settle.h"
 
 #include "tests/support/Test.h"
@@ -23,7 +24,7 @@ std::string linesOf(const Names& names, const Days& days)
     const auto at = [](qint64 time) {
         return time == kNever
                    ? QString()
-                   : QDateTime::fromMSecsSinceEpoch(time, Qt::UTC).toString(text("dd HH:mm:ss"));
+                   : QDateTime::fromMSecsSinceEpoch(time, kUtc).toString(text("dd HH:mm:ss"));
     };
     QStringList all;
     for (const auto& [day, sessions] : days) {

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/Time.h"
 #include "core/metering/TimeText.h"
 
 #include "core/metering/Sessions.h"
@@ -18,7 +19,7 @@ std::string readIn(const char* zone, const char* written, quint8 order = AnyOrde
     const Zone of = Zone::called(text(zone)).value();
     TimeReader reader(of, order);
     const auto time = reader.read(written);
-    return time ? QDateTime::fromMSecsSinceEpoch(*time, Qt::UTC)
+    return time ? QDateTime::fromMSecsSinceEpoch(*time, kUtc)
                       .toString(text("yyyy-MM-dd HH:mm:ss.zzz"))
                       .remove(text(":00.000"))
                       .remove(text(".000"))
