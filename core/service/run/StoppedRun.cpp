@@ -14,12 +14,12 @@ std::optional<RunId> runReplacedBy(const RunBook& book, const procedure::Plan& p
 
 Async<bool> whenReleased(const RunBook& book, const RunId& id)
 {
-    static constexpr Millis kLookInterval{100}; // another process sends no signal
+    static constexpr Millis kReleasePoll{100}; // another process sends no signal
     const Resolver<bool> out;
     auto* timer = new QTimer(&book.service());
     auto look = [&book, timer, out, id, waited = Millis(0)]() mutable {
         const bool isOver = !book.isOurs(id) && !book.isDrivenElsewhere(id);
-        waited += kLookInterval;
+        waited += kReleasePoll;
         if (!isOver && waited < kTakenUpLimit) {
             return;
         }
@@ -32,7 +32,7 @@ Async<bool> whenReleased(const RunBook& book, const RunId& id)
                           Text::tr("Use that process, or close it first")));
     };
     QObject::connect(timer, &QTimer::timeout, timer, std::move(look));
-    timer->start(kLookInterval);
+    timer->start(kReleasePoll);
     return out.future();
 }
 
