@@ -23,6 +23,12 @@ constexpr unsigned long kMemoryBytesMax = 512UL * 1024 * 1024;
 constexpr std::chrono::seconds kTimeout{30}; ///< ends a loop even if the parent is gone
 constexpr int kOutputsMax = 2;               ///< enough to tell that there is more than one
 constexpr std::size_t kProgramsMax = 64;
+/// Keeps two things as they are in jq 1.6: tonumber allows white space around the number, and
+/// error(null) has no output. There is no line break, so that errors keep their line numbers.
+constexpr const char* kPrelude =
+    R"jq(def _tonumber: tonumber; )jq"
+    R"jq(def tonumber: (strings | gsub("^\\s+|\\s+$"; "")) // . | _tonumber; )jq"
+    R"jq(def error(message): message | values | error; )jq";
 
 void writeLine(const QByteArray& line)
 {
@@ -81,7 +87,7 @@ private:
         Program jq(jq_init(), [](jq_state* state) { jq_teardown(&state); });
         jq_set_error_cb(jq.get(), &Evaluator::collect, this);
         jq_set_attr(jq.get(), jv_string("JQ_LIBRARY_PATH"), jv_array());
-        return jq_compile(jq.get(), program.c_str()) != 0
+        return jq_compile(jq.get(), (kPrelude + program).c_str()) != 0
                    ? m_programs.emplace(program, std::move(jq)).first->second.get()
                    : nullptr;
     }

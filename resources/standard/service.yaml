@@ -32,7 +32,7 @@ poll:
     | [$answers | del(.service)[]] as $own
     | (.ready != true and .reason == null and .unknown == null and $own != [] and all($own[]; .ok | not)) as $silent
     | .instance //= ($service.InvocationID | select(. != "") // null)
-    | .voters |= (if type == "string" then tonumber? // . else . end)
+    | .voters = (.voters | if type == "string" then tonumber? // . else . end)
     | if .rebootNeeded == null then .rebootNeeded = ($service.RebootNeeded == "yes") else . end
     | if $service.Full then .symptoms["disk-full"] //= $service.Full else . end
     | if $service.SubState // "" | startswith("start") then .symptoms.starting = true else . end

@@ -55,3 +55,4 @@ poll:
       - {id: mariadb, running: true}
     verdict: not-ready
     version: "10.11.18-MariaDB-0+deb12u1"
+    voters: 3

@@ -21,6 +21,13 @@ TEST(Jq, SeesItsVariablesButNotOurEnvironment)
               (QJsonObject{{u"n"_s, u"n"_s}, {u"p"_s, u"1"_s}, {u"e"_s, QJsonValue()}}));
 }
 
+TEST(Jq, AnswersAsVersion16Does)
+{
+    EXPECT_EQ(evaluated(R"({n: [" 7\r\n", 8, "9 9", null | tonumber?], e: [error(null)]})")
+                  .value_or(QJsonObject()),
+              (QJsonObject{{u"n"_s, QJsonArray{7, 8}}, {u"e"_s, QJsonArray()}}));
+}
+
 TEST(Jq, TellsLargeIdsApart)
 {
     const QJsonValue ids = systems::losslessJson(
