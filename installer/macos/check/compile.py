@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compiles every source of the product for macOS on Apple silicon. Nothing is linked or run.
 
-Usage: compile.py TOOLS BUILD   run.sh fills TOOLS. BUILD says which options each source needs.
+Usage: compile.py TOOLS BUILD [PATH…]
+run.sh fills TOOLS. BUILD says which options each source needs. With paths, only the sources in them are compiled.
 
 zig brings clang, libc++ and the headers of macOS' C library. Qt's headers are those of its Linux build.
 """
@@ -38,13 +39,15 @@ def product_sources() -> set[Path]:
 
 def units_of(build: Path, wanted: set[Path]) -> list[Unit]:
     units = []
+    of_os = []
     for entry in json.loads((build / "compile_commands.json").read_text()):
         file = Path(entry["file"])
         joined = re.findall(r'#include "(/.*)"', file.read_text()) if file.parent.name == "Unity" else [file]
         options = [word for word in shlex.split(entry["command"]) if re.match(r"-[DIW](?!.*(BROTLI|DBUS|OPENGL))", word)]
         units.append(Unit([Path(name) for name in joined if Path(name) in wanted], options))
+        if ROOT / "core/os/Unix.cpp" in map(Path, joined):
+            of_os = options
     # The sources that only macOS has are in core/os, and get that library's options.
-    of_os = next(unit.options for unit in units if ROOT / "core/os/Unix.cpp" in unit.sources)
     units += [Unit([source], of_os) for source in wanted.difference(*(unit.sources for unit in units))]
     return sorted((unit for unit in units if unit.sources), key=lambda unit: -len(unit.sources))
 
@@ -69,8 +72,10 @@ def compiles(command: list[str], unit: Unit) -> bool:
     return result.returncode == 0
 
 
-def main(tools: Path, build: Path) -> bool:
-    sources = product_sources()
+def main(tools: Path, build: Path, paths: list[Path]) -> bool:
+    sources = {source for source in product_sources() if any(map(source.is_relative_to, paths))}
+    if not sources:
+        sys.exit("These paths have no source of the product.")
     units = units_of(build, sources)
     command = compiler(tools)
     with ThreadPoolExecutor(os.cpu_count()) as pool:
@@ -83,6 +88,6 @@ def main(tools: Path, build: Path) -> bool:
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 3:
+    if len(sys.argv) < 3:
         sys.exit(__doc__)
-    sys.exit(not main(Path(sys.argv[1]), Path(sys.argv[2])))
+    sys.exit(not main(Path(sys.argv[1]), Path(sys.argv[2]), [ROOT / path for path in sys.argv[3:]] or [ROOT]))

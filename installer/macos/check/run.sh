@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Fetches a compiler for macOS and the libraries' headers, without Apple's SDK, and runs compile.py.
-# Usage: run.sh BUILD   It is configured for this machine, with whole units and without tests.
+# Usage: run.sh BUILD [PATH…]   BUILD is configured for this machine, with whole units and without tests.
 set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")
@@ -50,4 +50,4 @@ from_conda_forge zig zig=0.15.2
 from_conda_forge qt --no-deps qt6-main=6.11.1 qt6-charts=6.11.1
 fetch_headers
 install -D -m 644 "$here/Foundation.objc" "$cache/headers/Foundation/Foundation.h"
-exec "$here/compile.py" "$cache" "$1"
+exec "$here/compile.py" "$cache" "$@"
