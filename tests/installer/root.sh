@@ -32,10 +32,11 @@ apt_get() {
 }
 
 # Runs a function of deb-steps.sh as a new user of the same name, without a network.
-run_steps() {
-  install "$(dirname "${BASH_SOURCE[0]}")/deb-steps.sh" "$root/tmp"
+run_steps() { # function [script that adds functions to deb-steps.sh]
+  local script=${2:-deb-steps.sh}
+  install "$(dirname "${BASH_SOURCE[0]}")/deb-steps.sh" "${@:2}" "$root/tmp"
   in_root useradd -m "$1"
-  in_root unshare --net /tmp/deb-steps.sh start "$1" || fail "$1"
+  in_root unshare --net "/tmp/${script##*/}" start "$1" || fail "$1"
 }
 
 expect_in_pdf() {
