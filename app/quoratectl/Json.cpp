@@ -4,6 +4,7 @@
 #include "core/domain/Components.h"
 #include "core/domain/ControlPlane.h"
 #include "core/domain/Figures.h"
+#include "core/domain/KeptNode.h"
 #include "core/quorum/Service.h"
 #include "core/run/InspectionText.h"
 #include "core/run/Unserved.h"
@@ -16,6 +17,10 @@ void addVersions(QJsonObject& node, const NodeSelf& self)
 {
     if (!self.version.isNull()) {
         node[QStringLiteral("version")] = self.version.toString();
+    }
+    if (const auto kept = keptNodeOf({}, self)) {
+        node[u"kept"] =
+            QJsonObject{{u"version"_s, kept->version}, {u"since"_s, toIso(kept->since)}};
     }
     QJsonObject components;
     for (const auto& [name, value] : self.facts) {

@@ -10,6 +10,7 @@ quorate_library(NAME domain
     Enums.cpp
     Figures.cpp
     Hooks.cpp
+    KeptNode.cpp
     NodePlaces.cpp
     Observation.cpp
     Package.cpp

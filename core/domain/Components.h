@@ -9,10 +9,11 @@ namespace quorate {
 /// main one, whose version is the node's.
 struct Component {
     QString id{};
-    Text title{};            ///< empty: the name of its package stands for it
-    ProcedureId procedure{}; ///< upgrades it from the hosts' repositories
-    int seriesNumbers = 2;   ///< "latest" keeps this many numbers of the installed version
-    Text otherSeries{};      ///< why no upgrade may leave the series; empty: one may
+    Text title{};                  ///< empty: the name of its package stands for it
+    ProcedureId procedure{};       ///< upgrades it from the hosts' repositories
+    int seriesNumbers = 2;         ///< "latest" keeps this many numbers of the installed version
+    Text otherSeries{};            ///< why no upgrade may leave the series; empty: one may
+    ProcedureId seriesProcedure{}; ///< upgrades it to a newer series all the same; may be empty
     bool operator==(const Component&) const = default;
 };
 using Components = std::vector<Component>;

@@ -61,6 +61,8 @@ HostUpdates parseHostUpdates(const NodeId& node, const QString& output, bool has
             host.packages.back().ties.append(value.left(kUpdateFactMax));
         } else if (key == u"passed" && !host.packages.empty()) {
             host.packages.back().passedOver[value.section(u' ', 0, 0)] = value.section(u' ', 1, 1);
+        } else if (key == u"series" && !host.packages.empty() && isPackageVersion(value)) {
+            host.packages.back().newerSeries.append(value);
         } else if (key == u"cause") {
             host.causes[value.section(u' ', 0, 0)] = value.section(u' ', 1).left(kUpdateFactMax);
         } else if (lists.contains(key)) {

@@ -45,6 +45,7 @@ struct HostPackage {
     Text problem{};        ///< why no repository can upgrade it; empty: one can
     QStringList ties{};    ///< "FILE:LINE" of each repository that names the installed series
     QMap<QString, QString> passedOver{}; ///< offered versions that "latest" avoids, with the reason
+    QStringList newerSeries{};           ///< that Component::seriesProcedure could install
     bool operator==(const HostPackage&) const = default;
 };
 

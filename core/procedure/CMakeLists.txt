@@ -20,6 +20,7 @@ quorate_library(NAME procedure
     plan/ConcreteStep.cpp
     plan/Duties.cpp
     plan/HookSteps.cpp
+    plan/Keeping.cpp
     plan/ManualText.cpp
     plan/Methods.cpp
     plan/NodeChoices.cpp
@@ -39,6 +40,7 @@ quorate_library(NAME procedure
     plan/Unroll.cpp
     plan/Warnings.cpp
     StepEffects.cpp
+    Undoing.cpp
     Values.cpp
     Words.cpp
     yaml/Yaml.cpp

@@ -151,6 +151,9 @@ Result<ParameterValues> parameterValues(const Procedure& procedure, const Parame
                 Text::tr("Invalid parameter \"%1\" (%2): %3").arg(spec.id, spec.title, problem));
         }
     }
+    if (!procedure.keptFrom.isEmpty() && values[procedure.keptFrom].trimmed() == kNoNode) {
+        values[procedure.keptFrom].clear();
+    }
     return values;
 }
 

@@ -25,7 +25,8 @@ QString localTimeText(TimePoint at)
 /// Rounds after the first are only a fallback, so they add no expected time.
 Millis expectedOf(const Plan& plan, const PlanStep& step)
 {
-    return step.round > 1 || runsBesideEarlier(plan, int(&step - plan.steps.data()))
+    return step.round > 1 || step.when == When::Undoing
+                   || runsBesideEarlier(plan, int(&step - plan.steps.data()))
                ? Millis(0)
                : step.expected;
 }

@@ -21,7 +21,18 @@ inline constexpr Millis kStabilisationMax =
     std::chrono::hours(1); ///< docs/limits.md: range 0 to 60 min
 
 /// A step's condition. Evaluated on a fresh observation of its node when the step is reached.
-enum class When { Always, UpdatesAvailable, RebootNeeded, NotOnTarget, RestartedSinceGate, Leader };
+enum class When {
+    Always,
+    UpdatesAvailable,
+    RebootNeeded,
+    NotOnTarget,
+    RestartedSinceGate,
+    Leader,
+    Undoing ///< its outage is being undone (Undoing.h)
+};
+
+/// As the value of Procedure::keptFrom. The steps see an empty one.
+inline constexpr QLatin1String kNoNode("none");
 
 /// Only Act sends something. The other kinds observe, wait or ask.
 enum class StepKind {
@@ -166,6 +177,11 @@ struct Procedure {
     Millis interruptionMax{0}; ///< as in Plan
     ProcedureId rollback{};    ///< the procedure that reverts this one; may be empty
     NoReturn noReturn{};
+    QString keptFrom{};      ///< the parameter that names the node which it keeps (KeptNode.h)
+    ProcedureId finish{};    ///< beside `rollback`, the other way to end that
+    QString releasedFrom{};  ///< of such an ending: the parameter that gets the kept node
+    ProcedureId rehearsal{}; ///< the procedure that must have tried this one; may be empty
+    QString resultFrom{};    ///< the parameter that gets its result
     bool operator==(const Procedure&) const = default;
 };
 

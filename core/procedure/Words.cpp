@@ -6,13 +6,14 @@
 namespace quorate::procedure {
 namespace {
 
-constexpr std::array<std::pair<When, const char*>, 6> kWhens{
+constexpr std::array<std::pair<When, const char*>, 7> kWhens{
     {{When::Always, "always"},
      {When::UpdatesAvailable, "updates-available"},
      {When::RebootNeeded, "reboot-needed"},
      {When::NotOnTarget, "not-on-target"},
      {When::RestartedSinceGate, "restarted-since-gate"},
-     {When::Leader, "leader"}}};
+     {When::Leader, "leader"},
+     {When::Undoing, "undoing"}}};
 constexpr std::array<std::pair<StepKind, const char*>, 5> kKinds{
     {{StepKind::Checks, "checks"},
      {StepKind::Gate, "gate"},
@@ -149,7 +150,7 @@ const QStringList& procedure()
         words("format id title system platform source versions users needs-package wants-backup "
               "capabilities stabilisation target parameters obligations checks steps undo "
               "requires method downgrade other-paths from values former-sha256 "
-              "purpose repairs rollback no-return");
+              "purpose repairs rollback no-return keeps releases rehearsal");
     return list;
 }
 const QStringList& source()

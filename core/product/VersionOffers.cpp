@@ -56,6 +56,12 @@ void fillOffer(VersionOffer& offer, const PackagesByHost& hosts)
             all << own.offered << own.installed;
         }
     }
+    offer.newerSeries = hosts.begin()->second.newerSeries;
+    for (const auto& [node, own] : hosts) {
+        offer.newerSeries.removeIf(
+            [&there = own.newerSeries](const QString& one) { return !there.contains(one); });
+    }
+    sortVersions(offer.newerSeries, offer.format);
     sortVersions(offer.installed, offer.format);
     sortVersions(all, offer.format);
     for (const QString& version : offer.problem.isEmpty() ? all : QStringList()) {

@@ -30,6 +30,7 @@ struct VersionOffer {
         lacking{};                         ///< newer versions, and the hosts that cannot get them
     Text problem{};                        ///< why nothing is known; empty: the lists hold
     std::map<QString, QStringList> ties{}; ///< HostPackage::ties of each host
+    QStringList newerSeries{}; ///< that every host can get with Component::seriesProcedure
 
     /// The newest available version of the installed series; may be empty.
     [[nodiscard]] QString latest() const;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/NodeLabel.h"
 
+#include "core/domain/KeptNode.h"
+
 namespace quorate::quorum {
 namespace {
 
@@ -29,6 +31,9 @@ NodeLabel labelOfAnswer(const NodeSelf& self, bool isRejected)
 {
     if (self.state == NodeState::Ready && (isRejected || !self.service.serving.value_or(true))) {
         return {Kind::Impaired, Text::tr("Not serving")};
+    }
+    if (const auto kept = keptNodeOf({}, self); kept && self.state == NodeState::Ready) {
+        return {Kind::Drained, Text::tr("Kept on %1").arg(kept->version)};
     }
     return self.state == NodeState::Unrecognised && !self.stateText.isEmpty()
                ? NodeLabel{Kind::Unknown, self.stateText}

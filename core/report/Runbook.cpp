@@ -19,6 +19,7 @@ QString conditionOf(procedure::When when)
     case NotOnTarget: return u"the node is not yet on the target version"_s;
     case RestartedSinceGate: return u"the node was restarted"_s;
     case Leader: return u"the node is the leader"_s;
+    case Undoing: return u"the outage is being undone"_s;
     case Always: break;
     }
     return {};

@@ -19,6 +19,7 @@ quorate_library(NAME run
     detail/Parallel.cpp
     detail/Progress.cpp
     detail/RunSentence.cpp
+    detail/SafeEnd.cpp
     detail/ScheduledStart.cpp
     detail/Silence.cpp
     detail/Spans.cpp

@@ -23,7 +23,7 @@ enum class EngineVersion {
     Verifies = 4,
     /// Checks the next host during a stabilisation, and judges the target by the last step's poll.
     /// Records parallel jobs when they start, and never records a started action as skipped.
-    /// Works on the nodes of a batch at once.
+    /// Works on the nodes of a batch at once, and starts parallel jobs in an outage too.
     ChecksEarly = 5,
     Current = ChecksEarly
 };

@@ -6,6 +6,7 @@
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Parallel.h"
 #include "core/run/detail/Progress.h"
+#include "core/run/detail/SafeEnd.h"
 
 #include <algorithm>
 
@@ -173,6 +174,15 @@ TextList waitForJobsText(const Plan& plan, const RunState& state)
 
 Text cancelConsequence(const Plan& plan, const RunState& state)
 {
+    switch (detail::outageEndAt(plan, state, state.current)) {
+    case detail::OutageEnd::Undo:
+        return Text::tr("Quorate will let the current step end, and then return the cluster to its "
+                        "state before the outage");
+    case detail::OutageEnd::Complete:
+        return Text::tr("The point of no return has been passed, so Quorate will complete the "
+                        "outage's steps, and then stop");
+    case detail::OutageEnd::None: break;
+    }
     TextList parts = waitForJobsText(plan, state);
     if (!state.nodesDown.empty()) {
         parts.append(Text::tr("Quorate will end the outage first"));
@@ -432,6 +442,10 @@ CommandOffer endOffer(const RunState& state, RunCommand command)
 
 CommandOffer pauseOffer(const Plan& plan, const RunState& state)
 {
+    if (detail::outageEndAt(plan, state, state.current) != detail::OutageEnd::None) {
+        return {RunCommand::Pause, Text::tr("Pause after the outage"),
+                Text::tr("The run will pause when the outage is over")};
+    }
     if (state.batch.meetings > 0) {
         return {RunCommand::Pause, Text::tr("Pause after this batch"),
                 Text::tr("The run pauses once every node of the batch is back in service")};

@@ -220,6 +220,7 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
         const StepState stepState = state.steps[static_cast<std::size_t>(index)].state;
         if (stepState == StepState::Done || stepState == StepState::Skipped
             || stepState == StepState::Failed
+            || (step.when == procedure::When::Undoing && state.phase != RunPhase::Cancelling)
             || (index >= firstLater && procedure::runsBesideEarlier(plan, index))) {
             continue;
         }

@@ -149,6 +149,7 @@ quorate_library(NAME service
     recovery/Trouble.cpp
     run/DueRun.cpp
     run/Headline.cpp
+    run/KeptEndings.cpp
     run/LeftLeases.cpp
     run/NodeProgress.cpp
     run/PlannedWork.cpp

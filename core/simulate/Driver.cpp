@@ -2,6 +2,7 @@
 #include "core/simulate/Driver.h"
 
 #include "core/procedure/Batches.h"
+#include "core/procedure/Undoing.h"
 #include "core/run/detail/Progress.h"
 #include "core/run/detail/Spans.h"
 #include "core/simulate/ModelAnswers.h"
@@ -48,6 +49,15 @@ bool hasBegunWith(const procedure::Plan& plan, int step, const NodeId& node)
         }
     }
     return false;
+}
+
+/// Whether the run waits for a person in an outage that it could undo by itself.
+bool leavesOutageOpen(const procedure::Plan& plan, const run::RunState& state,
+                      const ModelCluster& cluster)
+{
+    const auto outage = procedure::undoableOutageAt(plan, state.current);
+    return outage && state.phase == run::RunPhase::Paused && state.current < outage->noReturn
+           && !cluster.owed().empty() && state.lease == run::LeaseState::Held;
 }
 
 } // namespace
@@ -559,6 +569,9 @@ Outcome Driver::outcome()
     }
     if (m_recordRule.isBrokenBy(run::planOf(m_plan, m_state), m_state, m_cluster)) {
         out.violations.push_back(QStringLiteral("wrong-record"));
+    }
+    if (leavesOutageOpen(m_plan, m_state, m_cluster)) {
+        out.violations.push_back(QStringLiteral("outage-left-open"));
     }
     checkRestored(out.violations);
     out.essence = m_cluster.essence();

@@ -69,6 +69,12 @@ constexpr std::array kConsequences{
     Consequence{
         "acted-twice",
         QT_TRANSLATE_NOOP("Text", "The run would repeat an action that must run only once")},
+    Consequence{"both-ends",
+                QT_TRANSLATE_NOOP(
+                    "Text", "The run would both undo an outage and pass its point of no return")},
+    Consequence{"outage-left-open",
+                QT_TRANSLATE_NOOP(
+                    "Text", "The run would wait for an operator in an outage that it could undo")},
     Consequence{"never-ends", QT_TRANSLATE_NOOP("Text", "The run would never end")}};
 
 Text causeOf(const Fault& fault)

@@ -260,6 +260,7 @@ Result<OperationId> ModelCluster::perform(const ActTarget& target, const Act& ac
     judgeTwice(begun);
     ModelSteps(*this).judgeBatch(begun);
     ModelSteps(*this).judgeValues(begun);
+    ModelSteps(*this).judgeUndoing(begun);
     if (own != nullptr && !begun.fails) {
         begin(begun, now);
     }

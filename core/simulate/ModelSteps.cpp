@@ -120,6 +120,21 @@ void ModelSteps::judgeBatch(const ModelOperation& job)
     }
 }
 
+/// Once an outage has passed its point of no return, nothing undoes it, and the other way round.
+void ModelSteps::judgeUndoing(const ModelOperation& job)
+{
+    const auto undoes = [](const ModelOperation& each) {
+        return each.step != nullptr && each.step->when == procedure::When::Undoing;
+    };
+    const auto commits = [](const ModelOperation& each) {
+        return each.step != nullptr && each.step->pointOfNoReturn;
+    };
+    if ((undoes(job) && std::ranges::any_of(m_cluster.m_operations, commits))
+        || (commits(job) && std::ranges::any_of(m_cluster.m_operations, undoes))) {
+        m_cluster.m_violations.push_back(QStringLiteral("both-ends"));
+    }
+}
+
 /// An action must get the value that was read on its own node, if one was read there.
 void ModelSteps::judgeValues(const ModelOperation& job)
 {

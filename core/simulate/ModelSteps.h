@@ -19,6 +19,7 @@ public:
     void judgeLeaving(const ModelNode& leaving, const procedure::PlanStep* step, TimePoint now);
     void judgeBatch(const ModelOperation& job);
     void judgeValues(const ModelOperation& job);
+    void judgeUndoing(const ModelOperation& job);
     void settle(const procedure::PlanStep& step, TimePoint now);
     void spreadFrom(ModelNode& first, TimePoint now);
     void leaveBySpread(ModelNode& own);

@@ -6,6 +6,7 @@
 #include "core/domain/ClusterSize.h"
 #include "core/domain/Figures.h"
 #include "core/domain/HostNotes.h"
+#include "core/domain/KeptNode.h"
 #include "core/domain/OwnWords.h"
 #include "core/domain/Symptoms.h"
 #include "core/procedure/Paths.h"
@@ -305,7 +306,8 @@ const QStringList& pollFields()
         QStringLiteral("instance,cluster,member,ready,reason,version,leader,roles,voters,services,"
                        "warnings,errors,rebootNeeded,updatesAvailable,facts,unknown,kind,members,"
                        "votersReady,owns,serving,servingReason,canTakeOver,takeOverReason,peers,"
-                       "agree,needsOwner,problems,figures,symptoms,components,words,cleanup")
+                       "agree,needsOwner,problems,figures,symptoms,components,words,cleanup,kept,"
+                       "rehearsal")
             .split(u',');
     return fields;
 }
@@ -334,6 +336,8 @@ Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, 
     readFacts(in, self, "symptoms", kSymptomPrefix);
     readFacts(in, self, "components", kComponentPrefix);
     readFacts(in, self, "words", kWordPrefix);
+    readFacts(in, self, "kept", kKeptPrefix);
+    readFacts(in, self, "rehearsal", kRehearsalPrefix);
     readLists(in, self);
     self.service = readServiceReport(in);
     self.figures = readFigures(in, output.value(u"figures"));

@@ -95,6 +95,24 @@ zypper_run() {
   package_wait && { with_proxy env ZYPP_LOCK_TIMEOUT="${lock_seconds:-300}" zypper -n "$@" || [ $? = 102 ]; }
 }
 
+packages_installed() {
+  if [ "$(package_manager)" = apt ]; then
+    dpkg-query -W -f '${db:Status-Abbrev}${Package}\n' | sed -n 's/^[ih]i //p'
+  else
+    rpm -qa --qf '%{NAME}\n'
+  fi
+}
+
+# NAME… Installs further packages and what they require. apt may remove nothing for them.
+packages_add() {
+  case $(package_manager) in
+    apt) apt_run install --no-install-recommends --no-remove "$@" ;;
+    dnf) dnf_run install "$@" ;;
+    zypper) zypper_run install --no-recommends "$@" ;;
+    *) return 1 ;;
+  esac
+}
+
 # apt only warns about a repository that it cannot reach, and older versions have no option to change that.
 repository_refresh() (
   manager=$(package_manager) && package_wait || exit

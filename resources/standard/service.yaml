@@ -36,7 +36,8 @@ poll:
     | if .rebootNeeded == null then .rebootNeeded = ($service.RebootNeeded == "yes") else . end
     | if $service.Full then .symptoms["disk-full"] //= $service.Full else . end
     | if $service.SubState // "" | startswith("start") then .symptoms.starting = true else . end
-    | if $service.ActiveState == null then .
+    # The service of a kept node is meant to be stopped.
+    | if $service.ActiveState == null or .kept then .
       elif $service.LoadState == "not-found" and ($runs | not) then
         "This host has no service \($settings.unit). Correct the setting unit." as $missing
         | if .ready then .errors += [$missing] else .unknown //= $missing end

@@ -118,3 +118,6 @@ zypper_versions() (
     rpm_installed_versions "$@"
   } | rpm_mark_versions
 )
+
+# NAME… Prints those of which the host's index has a release.
+packages_offered() { versions_offered "$@" | awk '$3 != "pre-release" && !seen[$1]++ { print $1 }'; }

@@ -25,6 +25,7 @@ from pathlib import Path
 VIRTUAL_ADDRESS = "10.78.0.100"
 API_BALANCER = "10.78.0.1"
 TIMEOUT = 4  # seconds; long enough that a busy machine does not look like an outage
+PART_OF_AN_OUTAGE = ("there was no primary", "no replica was streaming")
 # etcd may drop a write as it recovers, so the longest pause can exceed the outage by this many seconds.
 ETCD_WRITE_TIMEOUT = float(os.environ.get("QUORATE_ETCD_WRITE_TIMEOUT", "1"))
 
@@ -267,7 +268,7 @@ class Load:
         self.stop = threading.Event()
         self.acknowledged = set()
         self.longest_pause = 0
-        self.violations = set()
+        self.excess = {}  # for each broken rule, how much longer than tolerated it was broken
         self.departures = []
         self.most_down = 0
 
@@ -300,7 +301,9 @@ class Load:
             for text in violations.keys() - since.keys():
                 print(time.strftime("%T"), text, flush=True)
             since = {text: since.get(text, now) for text in violations}
-            self.violations |= {text for text, tolerated in violations.items() if now - since[text] >= tolerated}
+            for text, tolerated in violations.items():
+                if now - since[text] >= tolerated:
+                    self.excess[text] = max(self.excess.get(text, 0), now - since[text] - tolerated)
             self.departures += [host for host in before[0] if host not in up]
             self.most_down = max(self.most_down, len(self.system.hosts) - len(up))
             if (up, leaders) != before:
@@ -317,16 +320,25 @@ class Load:
             time.sleep(1)
         sys.exit("The writes could not be read back.")
 
+    def violations(self):
+        allowance = self.folder / "load.outage"
+        outage = int(allowance.read_text()) if allowance.exists() else 0
+        found = [text for text, excess in self.excess.items() if text not in PART_OF_AN_OUTAGE or excess >= outage]
+        if 0 < outage < self.longest_pause:
+            found.append(f"the outage lasted longer than {outage} s")
+        return sorted(found)
+
     def run(self):
         signal.signal(signal.SIGTERM, lambda *_: self.stop.set())
         with ThreadPoolExecutor(2) as threads:
             for task in [threads.submit(self.write), threads.submit(self.watch)]:
                 task.result()
         lost = self.count_lost()
+        violations = self.violations()
         summary = json.dumps({
-            "passed": bool(self.acknowledged) and not lost and not self.violations,
+            "passed": bool(self.acknowledged) and not lost and not violations,
             "acknowledged": len(self.acknowledged), "lost": lost, "longestPause": round(self.longest_pause, 2),
-            "violations": sorted(self.violations), "departures": self.departures, "mostDown": self.most_down})
+            "violations": violations, "departures": self.departures, "mostDown": self.most_down})
         (self.folder / "load.json").write_text(summary + os.linesep)
         print(summary)
 

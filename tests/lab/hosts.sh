@@ -33,6 +33,7 @@ A lab (DIR holds its disks, its SSH key and DIR/ssh_config)
                   [--for SYSTEM]   boot from a saved disk that already has the packages which `setup DIR SYSTEM` installs
   QUORATE_LAB_DISK                 for up: a size such as 1G. The disks are then in memory, can be filled, and are lost at down.
   hosts.sh setup DIR SYSTEM        configure, enable and start etcd, galera, keepalived (2 hosts) or patroni; wait until healthy
+  hosts.sh setup DIR patroni 15 [debian|pgdg]   on the profile newest: PostgreSQL 15, with a repository that offers 17, in those folders
   hosts.sh setup DIR kubeadm [NAME]   the same for Kubernetes: three control planes, then workers, as the nodes NAME-1 … (default: host)
   hosts.sh setup DIR ID [ARG…]     the same for the stand-in in stand-ins/ID; its setup.sh describes the arguments
   hosts.sh in DIR COMMAND…         run a program of this machine on the lab's network; no other can reach the hosts
@@ -52,6 +53,7 @@ Faults
 Load (after `setup`)
   hosts.sh load DIR                start a writer, and a watcher of the system's availability rule
   hosts.sh verdict DIR             stop both; fail if an acknowledged write is lost or the rule was broken
+                   [--outage SECONDS]   allow a planned outage of that length, and no longer pause of the writes
   hosts.sh leader DIR              print the number of the leader, primary or owner of the virtual address
 
 Example (the user is admin, with sudo and no password)

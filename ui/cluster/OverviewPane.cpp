@@ -2,6 +2,7 @@
 #include "ui/cluster/OverviewPane.h"
 
 #include "core/domain/Figures.h"
+#include "core/domain/KeptNode.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/platform/feature/Metering.h"
 #include "core/platform/feature/Products.h"
@@ -53,6 +54,18 @@ void addPendingRedeploys(std::vector<AttentionItem>& items, const product::Summa
                              finding.text.translated(), OverviewPane::tr("Show products")});
         }
     }
+}
+
+std::vector<AttentionItem> endingsOf(const KeptNode& kept, TimePoint now)
+{
+    const Text advice = Text::tr("Finish the upgrade once the new version has proved itself");
+    return {{QStringLiteral("kept:finish"), Glyph::Flag, Tone::Warn,
+             Text::sentences({kept.sentence(now), advice}).translated(),
+             OverviewPane::tr("Finish upgrade…")},
+            {QStringLiteral("kept:roll-back"), Glyph::Flag, Tone::Muted,
+             OverviewPane::tr("Going back to %1 loses every write since the upgrade.")
+                 .arg(kept.version),
+             OverviewPane::tr("Roll back…")}};
 }
 
 void addChange(std::vector<KeyValueItem>& items, const service::ChangeProgress& change)
@@ -255,9 +268,12 @@ void OverviewPane::refreshAttention(const service::ClusterStatus& status)
         attention.insert(attention.end(), more.begin(), more.end());
     }
     refreshProducts(status, attention);
+    const bool isIdle = !status.lease && !m_context.runs.activeRun(status.identity.id);
+    if (const auto kept = keptNodeIn(*status.snapshot); kept && isIdle) {
+        std::ranges::copy(endingsOf(*kept, now), std::inserter(attention, attention.begin()));
+    }
     // During a run or an incident, nobody should be invited to upgrade.
-    if (!status.lease && !m_context.runs.activeRun(status.identity.id)
-        && status.assessment.service.problems.empty() && status.assessment.unknown == 0) {
+    if (isIdle && status.assessment.service.problems.empty() && status.assessment.unknown == 0) {
         std::ranges::move(status.practice || m_context.updates == nullptr
                               ? practiceSuggestions(m_context, *cluster())
                               : attentionOf(m_context.updates->of(status.identity.id), now),

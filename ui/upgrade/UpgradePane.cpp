@@ -211,6 +211,13 @@ void UpgradePane::startRestart()
     }
 }
 
+void UpgradePane::startEnding(service::KeptEnding ending)
+{
+    const auto request = service::endingRequest(m_context.runs, m_context.upgrades,
+                                                cluster()->status()->identity, ending);
+    request ? openAtPlan(*request) : m_context.dialogs.showError(request.error(), [] {});
+}
+
 void UpgradePane::showUpdates()
 {
     if (m_updates == nullptr) {
@@ -235,6 +242,10 @@ void UpgradePane::showMainPage()
 
 void UpgradePane::startOffer(const UpgradeOffer& offer)
 {
+    if (offer.ending) {
+        startEnding(*offer.ending);
+        return;
+    }
     UpgradeController* choices = startMethod(offer.procedure, offer.nodes);
     if (choices == nullptr) {
         return;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/service/plan/UpgradeService.h"
+#include "core/service/run/KeptEndings.h"
 #include "ui/cluster/Pane.h"
 
 #include <map>
@@ -30,8 +31,9 @@ public:
     void startWizard();
     /// Opens the wizard at the options of this method. Null if other work is shown instead.
     UpgradeController* startMethod(const ProcedureId& method, const std::vector<NodeId>& nodes);
-    void startRestart(); ///< of all nodes, at its plan
-    void showUpdates();  ///< of each host
+    void startEnding(service::KeptEnding ending); ///< at its plan
+    void startRestart();                          ///< of all nodes, at its plan
+    void showUpdates();                           ///< of each host
     void showMainPage() override;
     /// Opens the wizard with this package, unless other work is in progress.
     void offerPackage(const QString& path);

@@ -74,12 +74,26 @@ Shown shownOf(const run::RunView& view)
     return shown;
 }
 
+void printEndings(Session& session, const run::RunView& view)
+{
+    for (const procedure::Procedure& each :
+         session.services().upgrades().procedures(view.cluster.system)) {
+        if (each.id == view.method && !each.keptFrom.isEmpty()
+            && view.phase == run::RunPhase::Succeeded
+            && service::canRollBack(session.services().runs(), session.services().upgrades(),
+                                    view)) {
+            print(keptEndingsText());
+        }
+    }
+}
+
 class Follower final : public QObject {
 public:
-    Follower(Session& session, RunId id, From from)
+    Follower(Session& session, RunId id, From from, Sequel sequel)
         : QObject(&session)
         , m_session(session)
         , m_id(std::move(id))
+        , m_sequel(std::move(sequel))
         , m_underWay(from == From::Start)
         , m_cancels(session.arguments().command() == QLatin1String("run cancel"))
     {
@@ -184,7 +198,10 @@ private:
     {
         m_done = true;
         leave([this, view, result, code] {
-            if (run::isEnded(view.phase)) {
+            if (m_sequel && code == kDone && !m_interrupted) {
+                deleteLater();
+                m_sequel();
+            } else if (run::isEnded(view.phase)) {
                 report(view, result, code);
             } else {
                 sayResult(view, result, code, {});
@@ -257,6 +274,7 @@ private:
                                         m_session.services().upgrades(), view)) {
                 print(Text::tr("To roll back: quoratectl run rollback %1").arg(view.id.value));
             }
+            printEndings(m_session, view);
             for (const run::CommandOffer& offer : view.offers) {
                 if (!offer.check.isEmpty()) {
                     print(Text::tr("To continue anyway: quoratectl run override %1 %2")
@@ -304,6 +322,7 @@ private:
 
     Session& m_session;
     RunId m_id;
+    Sequel m_sequel;
     Shown m_shown;
     TextList m_guidance;
     JobLog m_log{m_session.arguments().has("--verbose")};
@@ -364,7 +383,16 @@ private:
 
 void awaitTaken(Session& session, const run::RunView& asked) { new Awaiter(session, asked); }
 
-void followRun(Session& session, const RunId& id, From from) { new Follower(session, id, from); }
+void followRun(Session& session, const RunId& id, From from, Sequel sequel)
+{
+    new Follower(session, id, from, std::move(sequel));
+}
+
+Text keptEndingsText()
+{
+    return Text::tr(
+        "To finish the upgrade: quoratectl upgrade --finish. To go back: quoratectl rollback");
+}
 
 Text headlineOf(const run::RunView& view)
 {

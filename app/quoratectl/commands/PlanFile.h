@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/quoratectl/Session.h"
+#include "app/quoratectl/commands/Follow.h"
 #include "core/procedure/Plan.h"
 
 namespace quorate::ctl {
@@ -23,7 +24,7 @@ void printPlanWarnings(const procedure::Plan& plan);
 /// Summarises the plan, and asks unless --yes is given. Ends the session if it returns false.
 [[nodiscard]] bool isPlanConfirmed(Session& session, const procedure::Plan& plan);
 /// Starts and follows its run.
-void startPlan(Session& session, const procedure::Plan& plan);
+void startPlan(Session& session, const procedure::Plan& plan, const Sequel& sequel = {});
 /// Both of these.
 void confirmPlan(Session& session, const procedure::Plan& plan);
 

@@ -2,11 +2,13 @@
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/Signals.h"
+#include "app/quoratectl/commands/Follow.h"
 #include "app/quoratectl/commands/VoterCommands.h"
 #include "app/quoratectl/commands/recovery/RecoveryCommands.h"
 #include "core/domain/Components.h"
 #include "core/domain/Figures.h"
 #include "core/domain/HostNotes.h"
+#include "core/domain/KeptNode.h"
 #include "core/domain/Workers.h"
 #include "core/platform/feature/Licences.h"
 #include "core/quorum/NodeReason.h"
@@ -187,6 +189,9 @@ void printStatus(Session& session, const service::ClusterStatus& status,
         if (error && error->code != kCannotAsk) { // that is among the reasons
             printNote(describe(*error));
         }
+    }
+    if (const auto kept = keptNodeIn(*status.snapshot); kept && !active) {
+        printNote(Text::sentences({kept->sentence(now), keptEndingsText()}));
     }
     std::ranges::for_each(licences, printNote);
     for (const Text& task : hostNotes(*status.snapshot, kCleanupTaskNote)) {

@@ -15,8 +15,10 @@
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/CheckVerdict.h"
+#include "core/service/cluster/Environments.h"
 #include "core/service/cluster/KnownClusters.h"
 #include "core/service/plan/SavedPlan.h"
+#include "core/service/run/KeptEndings.h"
 #include "core/service/run/Rollback.h"
 
 #include <QDir>
@@ -81,8 +83,14 @@ void startAdopted(Session& session, Result<procedure::Plan> plan)
     startPlan(session, *plan);
 }
 
+void finishUpgrade(Session& session);
+
 void startUpgrade(Session& session)
 {
+    if (session.arguments().has("--finish")) {
+        finishUpgrade(session);
+        return;
+    }
     if (!session.arguments().has("--plan")) {
         upgradeDirectly(session);
         return;
@@ -91,9 +99,9 @@ void startUpgrade(Session& session)
         session.endWith(usage(Text::tr("upgrade needs --plan FILE, and --yes to confirm")));
         return;
     }
-    for (const char* option :
-         {"--to", "--component", "--sha256", "--keyring", "--package-version", "--procedure",
-          "--reserve", "--param", "--latest-end", "--pause-at-no-return", "--nodes"}) {
+    for (const char* option : {"--to", "--component", "--sha256", "--keyring", "--package-version",
+                               "--procedure", "--reserve", "--param", "--latest-end",
+                               "--pause-at-no-return", "--nodes", "--rehearse"}) {
         if (session.arguments().has(option)) {
             session.endWith(
                 usage(Text::tr("%1 cannot change a saved plan").arg(QLatin1String(option))));
@@ -116,8 +124,8 @@ void startUpgrade(Session& session)
 }
 
 /// The preview has the notes of the checks, such as the files that will be reverted.
-void confirmRollback(Session& session, const service::PlanRequest& request,
-                     const procedure::Plan& plan)
+void confirmWithNotes(Session& session, const service::PlanRequest& request,
+                      const procedure::Plan& plan)
 {
     using Checks = std::vector<procedure::CheckResult>;
     if (session.arguments().has("--yes")) {
@@ -137,6 +145,33 @@ void confirmRollback(Session& session, const service::PlanRequest& request,
                 }
                 confirmPlan(session, plan);
             });
+}
+
+void finishUpgrade(Session& session)
+{
+    for (const char* option : {"--to", "--package", "--plan", "--procedure", "--rehearse"}) {
+        if (session.arguments().has(option)) {
+            session.endWith(
+                usage(Text::tr("--finish cannot be combined with %1").arg(QLatin1String(option))));
+            return;
+        }
+    }
+    withPlanRequest(session, [&session](service::PlanRequest request) {
+        const auto ending = service::endingRequest(
+            session.services().runs(), session.services().upgrades(),
+            session.services().clusters().service(request.cluster)->status()->identity,
+            service::KeptEnding::Finish);
+        if (!ending) {
+            session.endWith(ending.error());
+            return;
+        }
+        request.procedure = ending->procedure;
+        request.ticket = request.ticket.isEmpty() ? ending->ticket : request.ticket;
+        session.whenReady<procedure::Plan>(session.services().upgrades().plan(request),
+                                           [&session, request](const procedure::Plan& plan) {
+                                               confirmWithNotes(session, request, plan);
+                                           });
+    });
 }
 
 void planRollback(Session& session)
@@ -176,7 +211,7 @@ void planRollback(Session& session)
         asked.package = std::move(package);
         session.whenReady<procedure::Plan>(session.services().upgrades().plan(asked),
                                            [&session, asked](const procedure::Plan& made) {
-                                               confirmRollback(session, asked, made);
+                                               confirmWithNotes(session, asked, made);
                                            });
     };
     if (session.arguments().has("--package")) {
@@ -198,8 +233,16 @@ void rollBackRun(Session& session)
 
 } // namespace
 
-void startPlan(Session& session, const procedure::Plan& plan)
+void startPlan(Session& session, const procedure::Plan& plan, const Sequel& sequel)
 {
+    if (service::countsAsProduction(plan.cluster.environment)
+        && !isNameConfirmed(session, plan.cluster)
+        && service::endsKeeping(session.services().upgrades(), plan)) {
+        session.endWith(
+            usage(Text::tr("In production, this must be confirmed with the cluster's name"),
+                  Text::tr("Confirm with --confirm %1").arg(plan.cluster.name)));
+        return;
+    }
     if (plan.purpose == procedure::Purpose::Restore && !isNameConfirmed(session, plan.cluster)) {
         session.endWith(usage(Text::tr("A restore must be confirmed with the cluster's name"),
                               Text::tr("Confirm with --confirm %1").arg(plan.cluster.name)));
@@ -211,13 +254,13 @@ void startPlan(Session& session, const procedure::Plan& plan)
     session.progress().announce(Text::tr("Checking the cluster and simulating the plan"));
     session.whenReady<RunId>(
         session.services().runs().start(startRequestOf(session, plan)),
-        [&session, plan](const RunId& id) {
+        [&session, plan, sequel](const RunId& id) {
             const service::RunViewPtr view = session.services().runs().view(id);
             if (const Text notice = view ? service::rewordingNotice(plan, view->planHash) : Text();
                 !notice.isEmpty()) {
                 printError(Text::tr("Note: %1").arg(notice));
             }
-            followRun(session, id, From::Start);
+            followRun(session, id, From::Start, sequel);
         });
 }
 
@@ -307,11 +350,12 @@ Commands upgradeCommands()
 {
     const std::vector<OptionSpec> starting{kYesOption, kAcceptOption, kOverrideOption,
                                            kReportOption};
-    std::vector<OptionSpec> back = joinedOptions(
-        {starting,
-         planOptions(),
-         {{"--package", "FILE",
-           Text::tr("the staged former package, if the vendor's procedure needs it")}}});
+    std::vector<OptionSpec> back =
+        joinedOptions({starting,
+                       planOptions(),
+                       {{"--package", "FILE",
+                         Text::tr("the staged former package, if the vendor's procedure needs it")},
+                        kConfirmOption}});
     std::erase_if(back, [](const OptionSpec& option) { // the upgrade decides these
         return QByteArrayList{"--procedure", "--nodes", "--backup-folder", "--pause-at-no-return"}
             .contains(option.name);
@@ -319,10 +363,15 @@ Commands upgradeCommands()
     const Text rollsBack = Text::tr("Roll back an upgrade that has stopped or finished");
     return {
         {"upgrade", "", Text::tr("Upgrade to a version or a package, or run a saved plan"),
-         joinedOptions({upgradeOptions(),
-                        {{"--plan", "FILE", Text::tr("the plan file")}, kConfirmOption},
-                        starting,
-                        planOptions()}),
+         joinedOptions(
+             {upgradeOptions(),
+              {{"--plan", "FILE", Text::tr("the plan file")},
+               {"--rehearse", "", Text::tr("only rehearse the upgrade to a new major version")},
+               {"--finish", "",
+                Text::tr("finish an upgrade that has kept a node, and so give up its way back")},
+               kConfirmOption},
+              starting,
+              planOptions()}),
          inSession(startUpgrade)},
         {"patch", "",
          Text::tr("Install the hosts' operating system updates, and reboot where needed"),

@@ -225,6 +225,38 @@ void readPurpose(yaml::Report& report, yaml::MapReader& in, Procedure& out)
     }
 }
 
+QString readTextParameter(yaml::MapReader& in, const char* key, const Procedure& head)
+{
+    QString id = readReference(in, word(key), ParameterType::Text, head);
+    if (id.isEmpty()) {
+        in.reject(word(key), Text::tr("must name a text parameter, such as $primary"));
+    }
+    return id;
+}
+
+/// The procedures that come before and after this one.
+void readCompanions(yaml::Report& report, yaml::MapReader& in, Procedure& out)
+{
+    if (in.has(word("rehearsal"))) {
+        yaml::MapReader trial(report, in.map(word("rehearsal")), word("rehearsal"),
+                              {word("procedure"), word("result")});
+        out.rehearsal = ProcedureId{trial.idText(word("procedure"))};
+        out.resultFrom = readTextParameter(trial, "result", out);
+    }
+    if (in.has(word("keeps"))) {
+        yaml::MapReader keeps(report, in.map(word("keeps")), word("keeps"),
+                              {word("node"), word("finish")});
+        out.keptFrom = readTextParameter(keeps, "node", out);
+        out.finish = ProcedureId{keeps.idText(word("finish"))};
+        if (out.rollback.isEmpty()) {
+            in.reject(word("keeps"), Text::tr("requires \"rollback\", which uses the kept node"));
+        }
+    }
+    if (in.has(word("releases"))) {
+        out.releasedFrom = readTextParameter(in, "releases", out);
+    }
+}
+
 Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const SystemLookup& systems)
 {
     yaml::MapReader in(report, root, {}, field::procedure());
@@ -265,6 +297,7 @@ Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const Syst
     }
     readMethod(report, in, out);
     readPurpose(report, in, out);
+    readCompanions(report, in, out);
     out.values = detail::readValues(report, in, out, system);
     out.obligations = readObligations(report, in);
     out.checks = detail::readChecks(report, in, out);

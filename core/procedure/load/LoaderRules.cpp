@@ -44,6 +44,7 @@ void LoaderRules::enter(BlockKind kind)
     if (kind == BlockKind::Outage || kind == BlockKind::Spread) {
         m_span = kind;
         m_spanEnded = false;
+        m_isPastNoReturn = false;
     }
 }
 
@@ -208,6 +209,13 @@ void LoaderRules::add(yaml::MapReader& in, StepTemplate& step)
     if (m_span && m_spanEnded) {
         in.reject(word("do"), Text::tr("cannot follow the wait-all-ready that ends this block"));
     }
+    if (step.when == When::Undoing
+        && (m_span != BlockKind::Outage || !m_isPastNoReturn || !step.closesObligation)) {
+        in.reject(word("when"),
+                  Text::tr("is only for a step of an outage that closes a cleanup task, and stands "
+                           "after the step with \"point-of-no-return\""));
+    }
+    m_isPastNoReturn = m_isPastNoReturn || step.pointOfNoReturn;
     if (m_span == BlockKind::Outage) {
         followOutage(in, step);
     } else if (m_span == BlockKind::Spread) {

@@ -45,7 +45,8 @@ private:
     QStringList m_owed;              ///< steps that the node still needs before the next one's turn
     std::optional<BlockKind> m_span; ///< set inside an outage or a spread
     bool m_spanEnded = false;
-    bool m_starts = false;     ///< the current block of an outage has started something
+    bool m_isPastNoReturn = false; ///< in the current outage
+    bool m_starts = false;         ///< the current block of an outage has started something
     std::set<QString> m_stops; ///< the open obligations of steps that took nodes away in the outage
 };
 

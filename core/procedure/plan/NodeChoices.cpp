@@ -186,8 +186,11 @@ Result<std::vector<NodeId>> chooseNodes(const NodeChoice& choice, const Plan& pl
         if (parameter.isEmpty()) {
             continue;
         }
-        if (keeps && choice.isOptional && parameters.at(parameter).isEmpty()) {
-            return std::vector<NodeId>();
+        if (choice.isOptional && parameters.at(parameter).isEmpty()) {
+            if (keeps) {
+                return std::vector<NodeId>();
+            }
+            continue;
         }
         const Result<NodeId> named = nodeNamedBy(parameter, parameters, snapshot);
         if (!named) {

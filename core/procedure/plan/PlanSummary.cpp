@@ -7,6 +7,7 @@
 #include "core/procedure/Duration.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/StepEffects.h"
+#include "core/procedure/Undoing.h"
 #include "core/procedure/plan/NoReturn.h"
 
 #include <algorithm>
@@ -127,7 +128,7 @@ PlanSummary summarise(const Plan& plan, const std::optional<NodeId>& leader)
         .users = Text::sentences(
             {plan.hasOutage() ? Text::tr("The run includes an outage") : Text(), plan.userImpact}),
         .ifItFails = Text::sentences(
-            {Text::tr("The run stops"), plan.undo,
+            {hasUndoableOutage(plan) ? Text() : Text::tr("The run stops"), plan.undo,
              point != nullptr && point->node
                  ? Text::tr("The point of no return is on %1").arg(point->node->value)
                  : Text()})};

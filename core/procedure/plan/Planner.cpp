@@ -9,6 +9,7 @@
 #include "core/procedure/Paths.h"
 #include "core/procedure/Words.h"
 #include "core/procedure/plan/HookSteps.h"
+#include "core/procedure/plan/Keeping.h"
 #include "core/procedure/plan/NoReturn.h"
 #include "core/procedure/plan/NodeChoices.h"
 #include "core/procedure/plan/Notices.h"
@@ -186,7 +187,9 @@ void copyHead(Plan& plan, const Procedure& procedure, const ClusterSnapshot& sna
     plan.speed = options.speed;
     plan.parameters = options.parameters;
     plan.cutsUsersOff = procedure.cutsUsersOff;
-    plan.userImpact = procedure.userImpact;
+    plan.userImpact = procedure.rehearsal.isEmpty()
+                          ? procedure.userImpact
+                          : detail::filledIn(procedure.userImpact, options.parameters, {});
     plan.undo = procedure.undo;
     plan.checks = procedure.checks;
     plan.obligations = procedure.obligations;
@@ -459,11 +462,15 @@ Result<Plan> detail::remakePlan(const Plan& recorded, const Procedure& procedure
 }
 
 Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapshot,
-                      const std::optional<Package>& package, const PlanOptions& options)
+                      const std::optional<Package>& package, const PlanOptions& given)
 {
-    if (const auto judged = detail::judgeInput(procedure, snapshot, package, options); !judged) {
-        return fail(judged.error());
+    const auto completed = detail::judgeInput(procedure, snapshot, package, given).and_then([&] {
+        return detail::withClusterParameters(procedure, snapshot, given);
+    });
+    if (!completed) {
+        return fail(completed.error());
     }
+    const PlanOptions& options = *completed;
     const auto values = parameterValues(procedure, options.parameters);
     if (!values) {
         return fail(values.error());
@@ -499,6 +506,7 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     if (auto narrowed = detail::narrowOrder(plan, procedure, snapshot, options.nodes); !narrowed) {
         return fail(std::move(narrowed).error());
     }
+    detail::leaveKeptNodeOut(plan, procedure, snapshot);
     adjustOrder(plan, assessment, options);
     if (auto unrolled = detail::unroll(plan, procedure,
                                        {snapshot, voters, options.capabilities, *values,
@@ -511,7 +519,9 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
                     Text::tr("The plan would have more than %1 steps").arg(detail::kPlanStepsMax),
                     Text::tr("Reduce the number of repetitions, or plan for fewer nodes"));
     }
-    if (const auto judged = detail::judgeTexts(plan); !judged) {
+    if (const auto judged = detail::judgeTexts(plan).and_then(
+            [&] { return detail::judgeKeptNode(plan, procedure, snapshot); });
+        !judged) {
         return fail(judged.error());
     }
     std::ranges::move(detail::warningsFor(plan, left, assessment.leader || !hasTerms(snapshot),

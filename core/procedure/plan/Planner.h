@@ -40,7 +40,7 @@ struct PlanOptions {
 /// back.
 [[nodiscard]] Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapshot,
                                     const std::optional<Package>& package,
-                                    const PlanOptions& options);
+                                    const PlanOptions& given);
 
 /// Checks that a plan from any source executes what its procedure yields for the cluster now.
 /// `options` supplies what the operator does not choose (speed, age limit, capabilities); the rest

@@ -121,7 +121,8 @@ void compareParameters(const Plan& recorded, const Procedure& procedure,
             const act::Command* command = commandIn(step.act);
             return command != nullptr && command->variables.contains(variableName(spec.id));
         });
-        if (isExecuted && spec.type == ParameterType::Text && value != spec.defaultValue
+        if (isExecuted && value != kNoNode && spec.type == ParameterType::Text
+            && value != spec.defaultValue
             && !(isVersion ? version : numbers).match(value).hasMatch()
             && !recorded.sourceVersions.contains(NodeId{value})) {
             found.push_back(

@@ -2,6 +2,7 @@
 #include "core/procedure/plan/Unroll.h"
 
 #include "core/procedure/Batches.h"
+#include "core/procedure/Undoing.h"
 #include "core/procedure/plan/Batching.h"
 #include "core/procedure/plan/ConcreteStep.h"
 #include "core/procedure/plan/Duties.h"
@@ -254,11 +255,26 @@ Result<void> judgeRefusals(const Plan& plan, const HostProfiles& hosts)
     return {};
 }
 
+/// Whether the step runs on that way through the plan.
+bool isOnWay(const Plan& plan, const PlanStep& step, bool undoes)
+{
+    const int index = int(&step - plan.steps.data());
+    const auto outage = undoableOutageAt(plan, index);
+    if (!undoes || !outage) {
+        return step.when != When::Undoing;
+    }
+    // A failure may come before the steps that would have closed a task on the way forward.
+    return step.when == When::Undoing || (index < outage->noReturn && step.opensObligation);
+}
+
 /// The loader cannot know whether two `on-nodes` blocks choose the same nodes.
-Result<void> judgeObligations(const Plan& plan)
+Result<void> judgeObligations(const Plan& plan, bool undoes)
 {
     std::map<QString, Text> open;
     for (const PlanStep& step : plan.steps) {
+        if (!isOnWay(plan, step, undoes)) {
+            continue;
+        }
         if (step.opensObligation && step.span != Span::None) {
             open[*step.opensObligation] = step.title;
         }
@@ -316,7 +332,10 @@ Result<void> unroll(Plan& plan, const Procedure& procedure, const UnrollInput& i
     for (PlanStep& step : plan.steps) {
         step.id = StepId{QStringLiteral("%1").arg(++number, 4, 10, QLatin1Char('0'))};
     }
-    return plan.steps.size() > kPlanStepsMax ? Result<void>() : judgeObligations(plan);
+    if (plan.steps.size() > kPlanStepsMax) {
+        return {};
+    }
+    return judgeObligations(plan, false).and_then([&plan] { return judgeObligations(plan, true); });
 }
 
 } // namespace quorate::procedure::detail

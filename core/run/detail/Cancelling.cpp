@@ -4,6 +4,7 @@
 #include "core/base/ShellQuote.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/run/HostChecks.h"
+#include "core/run/detail/SafeEnd.h"
 #include "core/run/detail/Spans.h"
 
 #include <algorithm>
@@ -154,7 +155,8 @@ bool leavesNodeAlone(Flow& flow)
 {
     RunState& state = flow.state();
     const PlanStep& step = flow.step();
-    if (state.phase != RunPhase::Cancelling || state.engine < EngineVersion::Verifies) {
+    if (state.phase != RunPhase::Cancelling || state.engine < EngineVersion::Verifies
+        || outageEndAt(flow.plan(), state, state.current) != OutageEnd::None) {
         return false;
     }
     std::vector<NodeId>& left = state.watch.leftAlone;

@@ -64,7 +64,8 @@ bool Conditions::meetsWhen()
 {
     const NodeSelf& self = m_own->self;
     switch (m_step.when) {
-    case When::Always: return true;
+    case When::Always:
+    case When::Undoing: return true; // Flow::nextStep passes over it otherwise
     case When::UpdatesAvailable: {
         const Text none = Text::tr("No updates are available");
         if (!self.updatesAvailable.value_or(false)
@@ -138,7 +139,7 @@ bool Conditions::areMet()
     }
     if (isHook(m_step.act)
         && isHookSkipped(*commandIn(m_step.act), overridesFor(m_state, m_step.node))) {
-        m_flow.openObligation();
+        m_flow.openObligation(m_state.current);
         m_flow.progress().result = Text::tr("Overridden");
         m_flow.closeObligation(StepState::Skipped);
         return false;

@@ -12,6 +12,7 @@
 #include "core/run/detail/EarlyChecks.h"
 #include "core/run/detail/Goal.h"
 #include "core/run/detail/Inspector.h"
+#include "core/run/detail/SafeEnd.h"
 #include "core/run/detail/ScheduledStart.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/StepStart.h"
@@ -86,6 +87,7 @@ bool Engine::dispatch(const EventBody& body)
     }
     if (accepted) {
         settleBatch(m_flow);
+        undoIfStopped(m_flow);
     }
     return accepted;
 }

@@ -2,6 +2,7 @@
 #include "core/run/detail/Flow.h"
 
 #include "core/domain/Hooks.h"
+#include "core/domain/KeptNode.h"
 #include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Batch.h"
@@ -10,6 +11,7 @@
 #include "core/run/detail/Goal.h"
 #include "core/run/detail/Inspector.h"
 #include "core/run/detail/Parallel.h"
+#include "core/run/detail/SafeEnd.h"
 #include "core/run/detail/Silence.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/StepOutcome.h"
@@ -232,11 +234,20 @@ void Flow::nextStep()
         if (m_state.phase == RunPhase::Cancelling && !isWantedWhenCancelling(index)
             && progressAt(m_state, index).state != StepState::Running) {
             m_state.current = index;
-            finishStep(StepState::Skipped, Text::tr("The run was cancelled"));
+            const bool undoes = outageEndAt(m_plan, m_state, index) == OutageEnd::Undo;
+            finishStep(StepState::Skipped, undoes ? Text::tr("The outage is being undone")
+                                                  : Text::tr("The run was cancelled"));
+            continue;
+        }
+        if (m_state.phase != RunPhase::Cancelling
+            && stepAt(m_plan, index).when == procedure::When::Undoing) {
+            m_state.current = index;
+            finishStep(StepState::Skipped, Text::tr("Nothing needs to be undone"));
             continue;
         }
         if (m_state.pauseWished && !m_state.nodeOut && m_state.phase != RunPhase::Cancelling
-            && !m_state.batch.isOpen && !isBetweenHooks(m_plan, m_state, index)) {
+            && !m_state.batch.isOpen && !isBetweenHooks(m_plan, m_state, index)
+            && outageEndAt(m_plan, m_state, index) == OutageEnd::None) {
             m_state.stage = Stage::Between;
             pause(QStringLiteral("paused"),
                   Text::tr("the next step is \"%1\"").arg(stepAt(m_plan, index).title));
@@ -551,16 +562,16 @@ void Flow::operationSucceeded(const Text& text)
     closeObligation();
 }
 
-void Flow::openObligation()
+void Flow::openObligation(int index)
 {
-    if (!step().opensObligation) {
+    const std::optional<QString>& id = stepAt(m_plan, index).opensObligation;
+    if (!id) {
         return;
     }
-    const auto found =
-        std::ranges::find(m_state.obligations, *step().opensObligation, &ObligationView::id);
+    const auto found = std::ranges::find(m_state.obligations, *id, &ObligationView::id);
     if (found != m_state.obligations.end() && !found->openedAt) {
         found->openedAt = m_at;
-        found->title = withValues(m_plan, m_state, m_state.current, found->title);
+        found->title = withValues(m_plan, m_state, index, found->title);
     } else if (found != m_state.obligations.end() && m_state.engine >= EngineVersion::NeedsFacts) {
         found->closedAt.reset(); // it is opened again, in a later round
     }
@@ -608,6 +619,10 @@ quorum::Policy Flow::policy() const
     if (!policy.repairs.isEmpty() && m_state.stage != Stage::WaitBack
         && isWorkOver(m_plan, m_state)) {
         policy.repairs.clear();
+    }
+    // The operator has chosen to do without this successor.
+    if (m_plan.hasOutage() && m_state.live.snapshot && keptNodeIn(*m_state.live.snapshot)) {
+        policy.repairs.append(quorum::kNoSuccessor);
     }
     return quorum::withOverrides(std::move(policy), overridesFor(m_state));
 }

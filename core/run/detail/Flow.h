@@ -48,7 +48,7 @@ public:
     /// Keeps the value that the current step captures, if the output has it.
     void capture(const QString& output);
     void operationSucceeded(const Text& text);
-    void openObligation();
+    void openObligation(int index);
     void closeObligation(StepState outcome = StepState::Done);
 
     void request(Effect effect) { m_effects.push_back(std::move(effect)); }

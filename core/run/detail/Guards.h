@@ -33,6 +33,7 @@ struct Guards {
     bool inTurn = true;  ///< only an action that allows it starts before its step is reached
     bool records = true; ///< … and is then recorded as started
     bool together = true; ///< the nodes of a batch wait for each other's checks and cordons
+    bool undoes = true;   ///< a failure in an outage that can be undone does not wait for a person
 };
 
 [[nodiscard]] Transition stepWith(const Guards& guards, const procedure::Plan& plan, RunState state,

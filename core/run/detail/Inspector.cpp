@@ -178,13 +178,13 @@ void Inspector::noteEarlyAnswer()
     }
 }
 
-void Inspector::noteSent()
+void Inspector::noteSent(int index)
 {
     m_watch.early.reset();
-    const std::vector<NodeId> batch = procedure::batchAt(m_plan, m_state.current).nodes;
+    const std::vector<NodeId> batch = procedure::batchAt(m_plan, index).nodes;
     for (auto& [node, host] : m_watch.hosts) {
-        if (std::ranges::count(disturbedBy(m_plan, m_state.current), node) > 0) {
-            host.disturbedAt = host.disturbedAt < 0 ? m_state.current : host.disturbedAt;
+        if (std::ranges::count(disturbedBy(m_plan, index), node) > 0) {
+            host.disturbedAt = host.disturbedAt < 0 ? index : host.disturbedAt;
             host.isDeferred = false;
         } else if (host.disturbedAt < 0 && downloadsVersion(m_plan)
                    && std::ranges::count(batch, node) == 0) {

@@ -16,7 +16,7 @@ public:
     [[nodiscard]] bool inspectsBefore();
     /// Likewise between steps, for a host whose work is done.
     [[nodiscard]] bool inspectsAfter();
-    void noteSent(); ///< the current step has begun
+    void noteSent(int index); ///< that step has begun
     void judge(const Result<procedure::Inspection>& answer);
     void noteEarlyAnswer(); ///< the current step may be waiting for it
 

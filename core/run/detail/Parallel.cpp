@@ -2,6 +2,7 @@
 #include "core/run/detail/Parallel.h"
 
 #include "core/procedure/NodeTargets.h"
+#include "core/run/detail/Inspector.h"
 
 namespace quorate::run::detail {
 namespace {
@@ -10,7 +11,32 @@ bool runsBeside(const procedure::PlanStep& step, const act::Command& first)
 {
     const act::Command* command = commandIn(step.act);
     return command != nullptr && command->action == first.action && step.node
-           && step.span == procedure::Span::Nodes;
+           && (step.span == procedure::Span::Nodes || step.span == procedure::Span::Outage);
+}
+
+/// An outage is short only if its nodes work together, also while the run pauses or is cancelled.
+bool mayStartOthers(Flow& flow)
+{
+    return flow.step().span == procedure::Span::Outage
+               ? flow.state().engine >= EngineVersion::ChecksEarly
+               : flow.state().phase == RunPhase::Running;
+}
+
+/// Only an outage opens and closes cleanup tasks ahead, because it alone is sure to reach the
+/// steps.
+bool fitsObligations(Flow& flow, int index)
+{
+    const procedure::PlanStep& step = stepAt(flow.plan(), index);
+    if (step.span != procedure::Span::Outage) {
+        return !step.opensObligation && !step.closesObligation;
+    }
+    const auto isClosedByStep = [&step](const ObligationView& task) {
+        return task.id == step.closesObligation && task.isOpen();
+    };
+    return step.when == flow.step().when && !step.pointOfNoReturn
+           && (flow.state().phase != RunPhase::Cancelling || flow.isWantedWhenCancelling(index))
+           && (!step.closesObligation
+               || std::ranges::any_of(flow.state().obligations, isClosedByStep));
 }
 
 bool followsStartedStep(const procedure::Plan& plan, const RunState& state,
@@ -29,12 +55,12 @@ bool followsStartedStep(const procedure::Plan& plan, const RunState& state,
 bool canStartAhead(Flow& flow, const procedure::PlanStep& step)
 {
     const NodeRecord* node = flow.state().live.snapshot->node(step.node.value_or(NodeId{}));
-    if (node == nullptr || !node->isReachable() || !node->last || step.data != procedure::StepData{}
-        || step.opensObligation || step.closesObligation) {
+    if (node == nullptr || !node->isReachable() || !node->last
+        || step.data != procedure::StepData{}) {
         return false;
     }
     const Version& version = node->last->self.version;
-    return step.when == procedure::When::Always
+    return step.when == procedure::When::Always || step.when == procedure::When::Undoing
            || (step.when == procedure::When::NotOnTarget && !version.isNull()
                && version != targetOf(flow.plan(), node->id));
 }
@@ -47,7 +73,7 @@ void startOnOtherNodes(Flow& flow)
     const procedure::Plan& plan = flow.plan();
     const act::Command* first = commandIn(flow.step().act);
     if (first == nullptr || (!first->isParallel && flow.guards().inTurn)
-        || !runsBeside(flow.step(), *first) || state.phase != RunPhase::Running
+        || !runsBeside(flow.step(), *first) || !mayStartOthers(flow)
         || flow.progress().attempts > 1) {
         return;
     }
@@ -59,7 +85,8 @@ void startOnOtherNodes(Flow& flow)
     for (int index = state.current + 1;
          index < std::ssize(plan.steps) && runsBeside(stepAt(plan, index), *first); ++index) {
         const procedure::PlanStep& step = stepAt(plan, index);
-        if (progressAt(state, index).attempts > 0 || !canStartAhead(flow, step)) {
+        if (progressAt(state, index).attempts > 0 || !canStartAhead(flow, step)
+            || !fitsObligations(flow, index)) {
             continue;
         }
         flow.request(effect::Perform{
@@ -69,6 +96,11 @@ void startOnOtherNodes(Flow& flow)
             progress.state = StepState::Running;
             progress.startedAt = flow.now();
             progress.attempts = 1;
+        }
+        if (step.span == procedure::Span::Outage) {
+            procedure::addStopped(plan, step, state.nodesDown);
+            Inspector(flow).noteSent(index);
+            flow.openObligation(index);
         }
     }
 }

@@ -6,6 +6,7 @@
 #include "core/procedure/NodeTargets.h"
 #include "core/quorum/Service.h"
 #include "core/run/detail/Parallel.h"
+#include "core/run/detail/SafeEnd.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/Timing.h"
 
@@ -420,6 +421,10 @@ bool isWantedInSpan(const Plan& plan, const RunState& state, int index)
 bool isWantedWhenCancelling(const Plan& plan, const RunState& state, int index, bool restores)
 {
     const procedure::PlanStep& candidate = stepAt(plan, index);
+    if (const OutageEnd end = outageEndAt(plan, state, index); end != OutageEnd::None && restores) {
+        const bool undoes = candidate.when == procedure::When::Undoing;
+        return candidate.endsSpan() || undoes == (end == OutageEnd::Undo);
+    }
     if (candidate.closesObligation && restores) {
         for (const ObligationView& obligation : state.obligations) {
             if (obligation.id == *candidate.closesObligation && obligation.isOpen()) {

@@ -3,9 +3,11 @@
 
 #include "core/domain/ClusterSize.h"
 #include "core/domain/HostNotes.h"
+#include "core/domain/KeptNode.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/plan/Notices.h"
 #include "core/run/detail/Progress.h"
+#include "core/run/detail/SafeEnd.h"
 
 #include <algorithm>
 
@@ -31,6 +33,14 @@ Text hostTasksText(const RunState& state)
             Text::tr("There are %n more tasks", "There is %n more task", tasks.size() - kShownMax));
     }
     return Text::join(parts, ". ");
+}
+
+Text keptText(const RunState& state)
+{
+    const auto kept = state.live.snapshot ? keptNodeIn(*state.live.snapshot) : std::nullopt;
+    return kept ? Text::tr("%1 stays on %2 until you finish the upgrade or roll it back")
+                      .arg(kept->node.value, kept->version)
+                : Text();
 }
 
 Text leftBehind(const Plan& plan, const RunState& state)
@@ -73,9 +83,8 @@ Text leftBehind(const Plan& plan, const RunState& state)
     for (const NodeId& node : state.nodesDown) {
         parts.append(notBack.arg(node.value));
     }
-    if (const Text tasks = hostTasksText(state); !tasks.isEmpty()) {
-        parts.append(tasks);
-    }
+    parts << keptText(state) << hostTasksText(state);
+    parts.removeAll(Text());
     return parts.isEmpty() ? Text::tr("No cleanup is needed") : Text::join(parts, ". ");
 }
 
@@ -93,6 +102,13 @@ bool isUpgraded(const Plan& plan, const RunState& state)
 Text endOf(const Plan& plan, const RunState& state)
 {
     const TextList missing = leftOut(plan, state);
+    if (hasUndoneOutage(plan, state)) {
+        return Text::join(
+            {Text::tr(
+                 "The run has failed, and has returned the cluster to its state before the outage"),
+             state.cause},
+            ". ");
+    }
     return state.problem || missing.isEmpty()
                ? Text::tr("The run was ended after a failure")
                : Text::tr("The run is incomplete: %1").arg(Text::join(missing, "; "));
@@ -180,6 +196,9 @@ Text ownTurnText(const Plan& plan, const RunState& state, const RunView& view)
         }
         return at.isEmpty() ? Text::tr("The run is starting") : at;
     case RunPhase::Pausing:
+        if (outageEndAt(plan, state, state.current) != OutageEnd::None) {
+            return Text::join({at, Text::tr("The run will pause when the outage is over")}, ". ");
+        }
         if (state.batch.meetings > 0) {
             return Text::join(
                 {at, Text::tr("The run will pause when the batch is back in service")}, ". ");
@@ -195,13 +214,21 @@ Text ownTurnText(const Plan& plan, const RunState& state, const RunView& view)
                      : Text::tr("The run will pause before the next step")},
             ". ");
     case RunPhase::Paused: return view.attention ? view.attention->title : phase;
-    case RunPhase::Cancelling: return Text::join({phase, at}, ". ");
+    case RunPhase::Cancelling:
+        if (outageEndAt(plan, state, state.current) == OutageEnd::Undo) {
+            phase = Text::tr("Undoing the outage");
+        }
+        return Text::join({phase, at}, ". ");
     case RunPhase::Succeeded:
-        return Text::join({successText(plan, state, view), hostTasksText(state)}, ". ");
+        return Text::join({successText(plan, state, view), keptText(state), hostTasksText(state)},
+                          ". ");
     case RunPhase::Failed: return Text::join({endOf(plan, state), leftBehind(plan, state)}, ". ");
     case RunPhase::TakenOver: return state.cause;
     case RunPhase::Cancelled: // a colleague may have discarded it
         return Text::join({state.lineage.notes.contains(state.cause) ? state.cause : phase,
+                           hasUndoneOutage(plan, state)
+                               ? Text::tr("The cluster is back in its state before the outage")
+                               : Text(),
                            leftBehind(plan, state)},
                           ". ");
     }

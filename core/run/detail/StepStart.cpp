@@ -535,8 +535,8 @@ void StepStart::send()
         }
         m_state.bootIdAtGate.try_emplace(*sending.node, own->self.bootId);
     }
-    Inspector(m_flow).noteSent();
-    m_flow.openObligation();
+    Inspector(m_flow).noteSent(m_state.current);
+    m_flow.openObligation(m_state.current);
     if (sending.kind == StepKind::Manual) {
         m_flow.enterStage(Stage::Ask);
         m_flow.progress().state = StepState::Waiting;

@@ -4,6 +4,7 @@
 #include "core/domain/ClusterTraits.h"
 #include "core/domain/Components.h"
 #include "core/domain/Hooks.h"
+#include "core/domain/KeptNode.h"
 #include "core/procedure/Batches.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/quorum/Service.h"
@@ -345,6 +346,10 @@ void Waits::judgeWaitReady()
         if (endsSpan) {
             releaseNode();
             m_state.nodesDown.clear();
+            // What a kept node lacks is meant to be missing.
+            std::erase_if(m_state.watch.hosts, [this](const auto& host) {
+                return isKept(*m_state.live.snapshot, host.first);
+            });
             m_state.watch.servedSince = m_flow.now();
         }
         m_flow.finishStep(StepState::Done, (now.rules.empty() ? Text::tr("%1 of %2 voters ready")

@@ -2,6 +2,7 @@
 #include "core/service/connection/ClusterActs.h"
 
 #include "core/base/Log.h"
+#include "core/domain/KeptNode.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/os/Workstation.h"
 #include "core/platform/LeaseRefusal.h"
@@ -195,6 +196,9 @@ std::optional<Error> ClusterActs::refusalBeforehand(const NodeId& node, const Ac
     }
     if (m_link.profile().readOnly) {
         return readOnlyError();
+    }
+    if (const auto kept = keptNodeIn(*status()->snapshot); kept && kept->node == node) {
+        return kept->refusal();
     }
     if (m_link.knowsRights()) {
         if (auto refusal = permissionRefusal(m_link.platform().capabilities(), act)) {

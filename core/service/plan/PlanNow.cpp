@@ -104,24 +104,34 @@ Error withOtherMethods(Error refusal, const ProcedureLibrary& library,
     return refusal;
 }
 
+void switchProcedure(PlanRequest& request, const procedure::Procedure& other)
+{
+    request.procedure = other.id;
+    std::erase_if(request.parameters, [&other](const auto& value) {
+        return std::ranges::count(other.parameters, value.first, &procedure::ParameterSpec::id)
+               == 0;
+    });
+}
+
 } // namespace
 
 PlanRequest fittedRequest(PlanRequest request, const ProcedureLibrary& library,
                           const ClusterSnapshot& snapshot)
 {
+    const procedure::Procedure* asked = library.find(request.procedure);
+    const auto* rehearsal = asked != nullptr ? library.find(asked->rehearsal) : nullptr;
+    if (request.rehearses && rehearsal != nullptr) {
+        request.rehearses = false;
+        request.window = {};
+        switchProcedure(request, *rehearsal);
+    }
     if (request.rollsBack.isEmpty()) {
         return request;
     }
-    const procedure::Procedure* asked = library.find(request.procedure);
     const procedure::Procedure* offline =
         library.find(ProcedureId{request.procedure.value + QLatin1String("-offline")});
     if (offline != nullptr && procedure::needsOfflineRollback(snapshot)) {
-        request.procedure = offline->id;
-        std::erase_if(request.parameters, [offline](const auto& value) {
-            return std::ranges::count(offline->parameters, value.first,
-                                      &procedure::ParameterSpec::id)
-                   == 0;
-        });
+        switchProcedure(request, *offline);
     } else if (asked == nullptr
                || std::ranges::count(asked->blocks, procedure::BlockKind::Outage,
                                      &procedure::Block::kind)
@@ -150,6 +160,11 @@ Result<procedure::Plan> planNow(const Context& context, const ProcedureLibrary& 
         return fail(usable.error());
     }
     const procedure::Procedure* found = *usable;
+    if (asked.rehearses) {
+        return fail(ErrorKind::Validation, QStringLiteral("not-offered"),
+                    Text::tr("\"%1\" has no rehearsal").arg(found->title),
+                    Text::tr("To see its plan without starting it, leave out --yes"));
+    }
     procedure::PlanOptions options = optionsFor(context, service, asked, *found);
     auto nodes = idsOf(asked.nodes, *status->snapshot);
     if (!nodes) {

@@ -146,6 +146,13 @@ struct VersionLookup {
                         Text::tr("No nodes are known in this cluster"));
         }
         const product::VersionOffer& offer = offers[component];
+        if (offer.problem.isEmpty() && offer.newerSeries.contains(wanted)) {
+            ResolvedRequest resolved{request};
+            resolved.request.procedure = offer.component.seriesProcedure;
+            resolved.request.to.clear();
+            resolved.request.parameters[kVersionParameter] = wanted;
+            return resolved;
+        }
         auto version = product::chooseVersion(offer, wanted);
         if (!version) {
             if (version.error().code == u"version-not-available" && component == 0) {
@@ -163,7 +170,7 @@ struct VersionLookup {
     [[nodiscard]] Async<ResolvedRequest> resolve(const UpdateSurvey& hosts) const
     {
         const Result<ResolvedRequest> chosen = choose(hosts);
-        if (!chosen || component > 0) {
+        if (!chosen || component > 0 || chosen->request.procedure != request.procedure) {
             return ready<ResolvedRequest>(chosen);
         }
         UpdateActions actions;

@@ -2,6 +2,7 @@
 #include "core/service/plan/UpdateQueries.h"
 
 #include "core/base/Log.h"
+#include "core/domain/KeptNode.h"
 #include "core/platform/feature/Inspections.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/shared/Sharers.h"
@@ -111,7 +112,8 @@ Async<UpdateSurvey> askForVersions(const Context& context, ClusterService& clust
     }
     UpdateActions actions;
     for (const ClusterFileNode& node : cluster.clusterFile().nodes) {
-        if (kindOf(cluster.status()->assessment.kinds, node.id).isUpgraded) {
+        if (kindOf(cluster.status()->assessment.kinds, node.id).isUpgraded
+            && !isKept(*cluster.status()->snapshot, node.id)) {
             actions[node.id] = systems::kListVersions;
         }
     }

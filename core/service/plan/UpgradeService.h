@@ -36,6 +36,7 @@ struct PlanRequest {
     QString component{};       ///< that `to` is for; empty: the main one
     bool securityOnly = false; ///< these two choose among the updates of an OS patch
     QStringList excluded{};    ///< shell patterns for package names
+    bool rehearses = false;    ///< plans the procedure's rehearsal instead
 };
 
 /// The files of one package, and what the operator knows about them. For a package in our own

@@ -5,6 +5,7 @@
 #include "core/procedure/StepEffects.h"
 #include "core/procedure/plan/NoReturn.h"
 #include "core/report/LinkedRuns.h"
+#include "core/service/run/KeptEndings.h"
 
 #include <algorithm>
 
@@ -160,11 +161,50 @@ std::map<QString, QString> rollbackParameters(const procedure::Procedure& rollba
     return values;
 }
 
-Text aboutLatestUpgrade(const RunService& runs, const ClusterId& cluster)
+/// The kept node is the only way back, and it is used up by either ending.
+Result<PlanRequest> rollbackOntoKeptNode(const RunService& runs, const UpgradeService& upgrades,
+                                         const procedure::Procedure& used, const run::RunView& view)
+{
+    if (view.isRolledBack
+        || (run::isEnded(view.phase) && !hasReachedNoReturn(view) && openTitles(view).isEmpty())) {
+        return refuseRollback(
+            "nothing-to-roll-back",
+            Text::tr("Run %1 has left the cluster on its former version").arg(view.id.value),
+            Text::tr("Nothing needs to be done"));
+    }
+    if (!run::isEnded(view.phase) && !hasReachedNoReturn(view)) {
+        return refuseRollback(
+            "run-active",
+            Text::tr("Run %1 has not passed its point of no return").arg(view.id.value),
+            Text::tr("Cancel the run. It then returns to the former version, and loses no write"));
+    }
+    bool isUsedUp = view.parameters.contains(used.keptFrom)
+                    && view.parameters.at(used.keptFrom) == procedure::kNoNode;
+    for (const RunSummaryPtr& each : runs.runs()) {
+        if (each->id == view.id) {
+            break;
+        }
+        const RunViewPtr newer =
+            each->cluster.id == view.cluster.id ? runs.view(each->id) : nullptr;
+        isUsedUp =
+            isUsedUp
+            || (newer && newer->method == used.finish && newer->phase == run::RunPhase::Succeeded);
+    }
+    if (isUsedUp) {
+        return refuseRollback("past-no-return", Text::tr("No node is kept on the former version"),
+                              Text::tr("To go back, restore a backup"));
+    }
+    return endingRequest(runs, upgrades, view.cluster, KeptEnding::RollBack);
+}
+
+Text aboutLatestUpgrade(const RunService& runs, const UpgradeService& upgrades,
+                        const ClusterId& cluster)
 {
     for (const RunSummaryPtr& each : runs.runs()) {
         if (const RunViewPtr view = each->cluster.id == cluster ? runs.view(each->id) : nullptr;
-            view && view->isUpgrade) {
+            view
+            && (view->isUpgrade
+                || (view->rollsBack.isEmpty() && hasRollbackProcedure(upgrades, *view)))) {
             return Text::tr("To roll back the latest upgrade, choose run %1").arg(each->id.value);
         }
     }
@@ -225,7 +265,11 @@ Result<PlanRequest> rollbackRequest(const RunService& runs, const UpgradeService
                        plan->undo)
                    : refuseRollback(
                        "not-an-upgrade", Text::tr("Run %1 is not an upgrade").arg(id.value),
-                       Text::sentences({plan->undo, aboutLatestUpgrade(runs, plan->cluster.id)}));
+                       Text::sentences(
+                           {plan->undo, aboutLatestUpgrade(runs, upgrades, plan->cluster.id)}));
+    }
+    if (!used->keptFrom.isEmpty()) {
+        return rollbackOntoKeptNode(runs, upgrades, *used, *view);
     }
     if (hasPassed(used->noReturn, *view)) {
         return fail(procedure::noReturnError(used->noReturn));

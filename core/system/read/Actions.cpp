@@ -62,11 +62,10 @@ void readParallel(yaml::MapReader& in, act::Command& out)
 {
     out.isParallel = in.flagOr(word("parallel"), false);
     if (out.isParallel
-        && (!out.isJob || !out.repeatable || out.takesNodeAway || out.installs || out.handsOver
+        && (!out.isJob || !out.repeatable || out.installs || out.handsOver
             || !(out.host + out.backup).isEmpty())) {
-        in.reject(
-            word("parallel"),
-            Text::tr("is only for a repeatable shell script that leaves the node in service"));
+        in.reject(word("parallel"), Text::tr("is only for a repeatable shell script that neither "
+                                             "installs, hands over nor backs up"));
     }
 }
 

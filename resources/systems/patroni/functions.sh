@@ -113,6 +113,7 @@ patroni_database() (
   server=$(sed 's/ .*//; q' "$data/postmaster.opts")
   printf '%s\n' "bin-dir=${server%/*}"
   package_owner "$server" | sed 's/.* /postgresql-package=/'
+  printf '%s\n' "cannot-major=$(major_unsupported)"
   {
     printf '%s\n' "$configuration" | sed -n 's/^postgresql\.[a-z_]*\.//p'
     cat "$data/postgresql.auto.conf"
@@ -350,6 +351,11 @@ patroni_followers() {
     }'
 }
 
+# Prints the names of all members that stream from another.
+patroni_streaming() { patroni_members | while read -r _ _ url _; do patroni_followers "$url"; done; }
+
+patroni_check_streaming() { patroni_streaming | grep -qxFe "$member_name" || die "The replica is not streaming."; }
+
 patroni_check() {
   if [ "$kind" = witness ]; then
     service_check
@@ -413,9 +419,8 @@ postgres_export_login() {
   esac
 }
 
-# STATEMENT [SECONDS [DATABASE]]. Signs in as Patroni does.
-postgres_query() (
-  connect_seconds=4 query_seconds=${2:-2}
+# Sets the server's $host, $number and $socket, and exports the login with which Patroni signs in there.
+postgres_sign_in() {
   [ -e "$data/postmaster.pid" ] || [ ! -x "$data" ] || die "PostgreSQL is not running."
   {
     read -r _
@@ -429,6 +434,12 @@ postgres_query() (
   ! patroni_lookup postgresql.listen || case $option in *,127.0.0.1* | *,localhost*) host=localhost ;; esac
   ! patroni_lookup postgresql.use_unix_socket || case $option in [tTyY]* | on) host=${socket:-$host} ;; esac
   each_line "$configuration" postgres_export_login
+}
+
+# STATEMENT [SECONDS [DATABASE]]. Signs in as Patroni does.
+postgres_query() (
+  connect_seconds=4 query_seconds=${2:-2}
+  postgres_sign_in
   export PGCONNECT_TIMEOUT="$connect_seconds" PGAPPNAME=quorate \
     PGOPTIONS="-c statement_timeout=${query_seconds}s -c search_path=pg_catalog" LC_ALL=C
   patroni_lookup postgresql.database || option=postgres
@@ -621,6 +632,7 @@ patroni_note_peer() {
 # Patroni 3.0.2 does not say whether a replica streams, so the WAL receiver is looked for.
 patroni_poll_member() {
   printf '%s\n' "Now=$(date +%s)" "Nodes=$nodes"
+  major_poll
   if grep -qsa '^postgres: \(.*: \)\{0,1\}wal \{0,1\}receiver' /proc/[0-9]*/cmdline; then echo Receiver=yes; fi
   next_answer 0 patroni
   [ "$kind" != witness ] || return 0
@@ -714,13 +726,17 @@ postgres_folders() (
 # Such a method, as pgBackRest's delta restore, needs the present data in place.
 patroni_keeps_data() { printf '%s\n' "$configuration" | grep -qiE '^postgresql\.[^.=]*\.keep_data=(true|on|yes)'; }
 
-# HOST:PORT ROLE REPLICATION STATEMENT. Signs in to another member with Patroni's account for
-# "replication" or "superuser".
+# ROLE. Exports Patroni's login for "replication" or "superuser".
+postgres_sign_in_as() {
+  login_keys='user|password|sslmode|sslcert|sslkey|sslrootcert'
+  eval "$(printf '%s\n' "$configuration" | sed -En "s/'/'\\\\''/g; s/$1\.username=/$1.user=/
+    s/^(postgresql\.authentication\.)?$1\.($login_keys)=(.*)/export PG\U\2\E='\3'/p")"
+}
+
+# HOST:PORT ROLE REPLICATION STATEMENT. Signs in to another member with Patroni's account for that role.
 postgres_ask_member() (
   connect_seconds=5
-  login_keys='user|password|sslmode|sslcert|sslkey|sslrootcert'
-  eval "$(printf '%s\n' "$configuration" | sed -En "s/'/'\\\\''/g; s/$2\.username=/$2.user=/
-    s/^(postgresql\.authentication\.)?$2\.($login_keys)=(.*)/export PG\U\2\E='\3'/p")"
+  postgres_sign_in_as "$2"
   PGDATABASE=$(patroni_option postgresql.database) || PGDATABASE=postgres
   export PGCONNECT_TIMEOUT="$connect_seconds" PGAPPNAME=quorate PGDATABASE LC_ALL=C
   [ -n "${owner-}" ] || owner=$(id -u "$(service_property User)")
@@ -729,6 +745,7 @@ postgres_ask_member() (
 
 patroni_need_running() {
   [ "$kind" != witness ] || die "This host has no database."
+  ! major_is_fenced || die "A major upgrade keeps this node stopped. Resume it, finish it or roll it back."
   service_pid >/dev/null ||
     die "Patroni is not running. Start it; if it reports a system ID mismatch, move its data folder aside first."
 }

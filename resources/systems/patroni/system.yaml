@@ -13,9 +13,10 @@ components:
     package: postgres_package
     procedure: patroni-update-postgresql
     series: major
+    series-upgrade: {procedure: patroni-major-upgrade, offered: major_versions_offered}
     other-series: >-
-      Quorate does not change PostgreSQL's major version, because a replica cannot follow a primary of another one. Use pg_upgrade
-      or logical replication
+      Another major version of PostgreSQL must be a newer one that every host's repositories offer, and is named without its minor
+      release, as in 17. "quoratectl updates" lists those
 
 settings:
   - {id: endpoint, label: REST API URL, title: URL of Patroni's REST API on each node, default: "http://127.0.0.1:8008"}
@@ -71,7 +72,9 @@ discover:
          | (capture("^(?<use>[^|]+)\\|((?<file>/[^|]*)|(?<endpoint>(https|postgresql):.*))") | with_entries(select(.value)))
            + ([capture("\\|(?<key>[a-z-]+)=(?<value>[^|]+)"; "g") | if .key == "key" then . else .value |= [scan("[^, ][^,]*")] end] | from_entries)] | unique),
        problems: [each("problem"), $missing[], (select($h.elsewhere) | "Patroni runs, but not in the service \($settings.unit). Correct the setting unit.")],
-       refuses: ({switchover: $noSwitchover, install: $h["cannot-install"], restart: $h["cannot-restart"]} | with_entries(select(.value)))}
+       refuses: ({switchover: $noSwitchover, install: $h["cannot-install"], restart: $h["cannot-restart"],
+                  "major-prepare": (if $h["installed-by"] == "container" then "Quorate does not upgrade PostgreSQL in a container." else $h["cannot-major"] end)}
+                 | with_entries(select(.value)))}
 
 # Each node is asked about itself, because /cluster lists a dead member as healthy until its key expires.
 poll:
@@ -94,6 +97,8 @@ poll:
     | ($status.state == "running" and ($status.role | IN("master", "primary", "standby_leader"))) as $leads
     # PostgreSQL goes on taking writes when its Patroni is frozen or has been killed.
     | ($status.state == null and $sql.Standby == "false") as $orphan
+    | ($host.kept // "" | split(" ")) as [$keptVersion, $keptSince, $keptPatroni]
+    | ([$host.rehearsed // "" | capture("^(?<version>[0-9]+) (?<at>[0-9]+) (?<result>.+)")][0]) as $rehearsed
     | (($settings.kind | test("delayed")) and ($leads | not)) as $delayed
     | ($settings.kind | test("database") | not) as $hasEtcd
     | (if $status.replication_state then $status.replication_state == "streaming" else $host.Receiver != null end) as $streams
@@ -109,7 +114,7 @@ poll:
     # A replica reports the failsafe mode for a while after it has ended. A store without quorum may still list the members.
     | (($status.failsafe_mode_is_active and ($leads or $members == []))
        or ($members == [] and ($host.Now // 0 | tonumber) - ($status.dcs_last_seen // infinite) > 30)) as $cutOff
-    | (if $settings.kind == "witness" then null
+    | (if $settings.kind == "witness" or $keptVersion then null
        elif $status.state == null and .patroni.status == 28 then {reason: "Patroni does not respond: \(.patroni | why)"}
        elif $status.state == null then {unknown: "Patroni cannot be asked at \($settings.endpoint). Check the settings endpoint, ca-file, cert-file and key-file: \(.patroni | why)."}
        elif $status.state != "running" then {reason: "PostgreSQL is not running; its state is \"\($status.state)\".\($sql.Error // "" | if . == "" then . else " It reported: \(.)" end)"}
@@ -145,6 +150,7 @@ poll:
        elif $sql.ReadOnly == "on" then "Writes are refused: default_transaction_read_only is on."
        else null end) as $fault
     | (if $settings.kind == "witness" then "It has no database."
+       elif $keptVersion then "It is kept on PostgreSQL \($keptVersion)."
        elif $leads then null
        elif $status.tags.nofailover then "It has the tag nofailover."
        elif ($status.tags.failover_priority // 1) <= 0 then "Its failover_priority is 0."
@@ -159,12 +165,17 @@ poll:
         (select($status.state) | {"Patroni on \($name)": true})] | add) as $peers
     | ($status.role == "replica" and ($leader.state != "running" or $peers["Patroni on \($leader.name)"] == false)) as $leaderless
     | {ready: ($database == null and $store == null),
-       serving: (if $fault then false elif $orphan or $leadsWithoutStore or ($sql.Commit and $database == null and ($delayed | not)) then true else null end),
+       serving: (if $fault then false elif $orphan or $leadsWithoutStore or ($sql.Commit and $database == null and ($delayed or $keptVersion | not)) then true else null end),
        servingReason: $fault,
        canTakeOver: ($unfit == null),
        takeOverReason: $unfit,
        $peers,
-       symptoms: {"unmanaged-primary": ($sql.Primary != null and $leaderStatus != "200" and ($status.state == null or $store == null)),
+       kept: (if $keptVersion then {version: "PostgreSQL \($keptVersion)", since: $keptSince} else null end),
+       rehearsal: (if $leads and $rehearsed and ($host.Now | tonumber) - ($rehearsed.at | tonumber) < 86400 then $rehearsed | {version, result} else null end),
+       # No advice may start a node that a major upgrade has stopped.
+       services: (if $host.fenced and $keptVersion == null then [] else null end),
+       symptoms: {"major-upgrade": ($host.fenced != null and $keptVersion == null),
+                  "unmanaged-primary": ($sql.Primary != null and $host.fenced == null and $leaderStatus != "200" and ($status.state == null or $store == null)),
                   "failed-primary": (if $leader.name == $name and ($status.state // "" | test("failed")) then $settings.unit else null end),
                   "owner-lost": $leaderless,
                   election: ($leaderless and $peers["Patroni on \($leader.name)"] == false and $store == null and $barred == null and ($status.pause | not)),
@@ -181,8 +192,8 @@ poll:
                  {title: "Timeline", value: $status.timeline}],
        words: ({name: $status.patroni.scope}
                + if $writes then {serving: "Accepting writes on {nodes}"} elif $leads then {serving: "Serving reads as a standby cluster"} else {} end),
-       version: $status.patroni.version,
-       components: {postgresql: (($status.server_version | numbers | select(. >= 100000) | "\(. / 10000 | floor).\(. % 10000)") // null)},
+       version: ($status.patroni.version // $keptPatroni),
+       components: {postgresql: (($status.server_version | numbers | select(. >= 100000) | "\(. / 10000 | floor).\(. % 10000)") // $keptVersion)},
        leader: ($leads or $orphan),
        kind: (if $leads | not then null elif $hasEtcd then "member" else "database" end),
        roles: [(select($database == null and $status.role == "replica" and ($delayed | not)) | "replica in sync"), (select($health == "true") | "etcd member")],
@@ -201,6 +212,7 @@ poll:
                  | select($type == "logical" or ($members != [] and all($members[]; .name | ascii_downcase | gsub("[-.]"; "_") != $slot)))
                  | "The \($type) replication slot \($slot) has no consumer on this replica, and keeps WAL that can fill the disk. Unless its consumer will return here, run on this node: select pg_drop_replication_slot('\($slot)')"],
        errors: [(select($leads and $incomplete) | $unlisted),
+                (select($keptVersion and $status.state) | "Patroni runs on this node, although it is kept on PostgreSQL \($keptVersion). Stop it."),
                 (select($delayed and $database == null) | $status.tags | select(.nofailover or .noloadbalance or (.failover_priority // 1) <= 0 | not)
                  | "This delayed replica could be promoted. Give it the tag nofailover.")]}
       + (if $voters == [] then {} else {voters: ($voters | length), votersReady: ($voters | map(select(.healthy)) | length)} end)
@@ -336,7 +348,7 @@ preflight:
   synchronous-standby:
     title: Writes continue while this node is offline
     run: |
-      [ "$kind" != witness ] || not_applicable
+      [ "$kind" != witness ] && ! is_occasion major-detach && ! is_occasion major-stop-primary || not_applicable
       postgres_is_up || not_applicable
       config=$(patroni_ask config) || fail_unknown "Patroni does not report its configuration."
       [ "$(printf '%s\n' "$config" | grep -ciE '^synchronous_mode(_strict)?=(true|on|yes|1|quorum)$')" = 2 ] || not_applicable
@@ -388,7 +400,123 @@ preflight:
     after: [install, reboot]
     severity: info
 
+  # A major upgrade. Its rehearsal reports the same findings.
+  major-folders:
+    title: The new version's folders can be created
+    run: major_begin_check; major_check_folders
+    cure: Correct this, and rehearse again.
+    before: [major-pause, major-detach]
+  major-patroni:
+    title: Patroni can be switched to the new version
+    run: major_begin_check; major_check_patroni_file
+    cure: Correct Patroni's configuration, restart it, and rehearse again.
+    before: [major-pause, major-detach]
+  major-libraries:
+    title: The new version has every extension and library
+    run: major_begin_check; major_check_libraries
+    cure: Install them for the new version, or drop what needs them.
+    before: [major-pause, major-detach]
+  major-settings:
+    title: The new version accepts the settings
+    run: major_begin_check; major_check_settings
+    cure: Remove or replace the setting, in Patroni's configuration or with ALTER SYSTEM.
+    before: [major-pause, major-detach]
+  major-copy:
+    title: The replica can copy the primary
+    run: major_begin_check; major_check_copy
+    cure: Admit Patroni's replication user in pg_hba.conf.
+    before: [major-detach]
+  major-database:
+    title: pg_upgrade can convert the database
+    run: major_begin_check primary; major_check_database
+    cure: Correct this first.
+    before: [major-pause]
+  restore-command:
+    title: The new replicas do not read the old archive
+    run: major_begin_check primary; major_check_restore_command
+    cure: Remove restore_command until the new version has its own place in the archive.
+    before: [major-pause]
+  slots-lost:
+    title: No replication slot or client loses its position
+    run: major_begin_check primary; major_check_slots
+    cure: Let logical consumers catch up and stop the writers first. Standby clusters need a new copy afterwards.
+    before: [major-pause]
+    severity: warning
+  subscriptions-lost:
+    title: No subscription loses its position
+    run: major_begin_check primary; major_check_subscriptions
+    cure: Stop the writes at the publisher first, and enable and refresh the subscriptions afterwards.
+    before: [major-pause]
+    severity: warning
+  commit-times-lost:
+    title: No commit times are lost
+    run: major_begin_check primary; major_check_commit_timestamps
+    cure: Save those that you need from pg_xact_commit_timestamp first.
+    before: [major-pause]
+    severity: warning
+  objects-lost:
+    title: Nothing was added to PostgreSQL's own schemas
+    run: major_begin_check primary; major_check_catalogue
+    cure: Move them into another schema, or create them again afterwards.
+    before: [major-pause]
+    severity: warning
+  synchronous-writes:
+    title: Writes need no standby while the replicas are copied
+    run: major_begin_check primary; major_check_synchronous
+    cure: If such writes must not happen, keep the writers stopped until the run has ended.
+    before: [major-pause]
+    severity: warning
+  managed-configuration:
+    title: No tool will restore Patroni's former paths
+    run: major_begin_check; major_check_managed_file
+    cure: Keep that tool from running until its template has the new paths.
+    before: [major-pause, major-detach]
+    severity: warning
+  replica-deleted:
+    title: There is room to keep the replica's data until it has been copied
+    run: major_begin_check; major_check_replica_room
+    cure: Free some disk space if you want that data to stay until you finish the upgrade.
+    before: [major-detach]
+    severity: warning
+  changed-defaults:
+    title: No default of a setting changes
+    run: |
+      major_begin_check primary
+      defaults=$(cat "$state/defaults" 2>/dev/null) || die "This primary has not been rehearsed."
+      [ -z "$defaults" ] || die "These defaults change: $defaults."
+    cure: Set those that should stay with patronictl edit-config.
+    before: [major-pause]
+    severity: info
+  new-replica:
+    title: A replica streams on the new version
+    run: major_begin_check_of_kept; major_check_can_finish
+    cure: Repair or reinitialise a replica first.
+    before: [major-rebuild-kept]
+  new-backup:
+    title: A backup of the new version is known
+    run: major_begin_check_of_kept; major_check_backup_known
+    cure: Take one first, unless you have done so with another tool than pgBackRest.
+    before: [major-rebuild-kept]
+    severity: info
+  kept-data:
+    title: The kept replica still has its data
+    run: major_begin_check_of_kept; major_check_kept_data
+    cure: Finish the upgrade, or restore a backup.
+    before: [major-promote]
+  writes-lost:
+    title: No write is lost
+    run: major_begin_check_of_kept; major_check_writes_lost
+    cure: Stop the writers, and export what you need from the new version first.
+    before: [major-promote]
+    severity: warning
+
 recovery:
+  - title: Bring the major upgrade to its end
+    text: >-
+      It has stopped Patroni on {nodes}; do not start it by hand. "quoratectl run resume" continues the run. Before its point of no
+      return, "quoratectl run cancel" brings the former version back instead, and loses no write.
+    when: [major-upgrade]
+    urgent: true
   - title: Stop PostgreSQL on {nodes}
     text: >-
       {owner-ready} holds the leader lock, but Patroni has not demoted {nodes}. Writes that reach only {nodes} will be lost.
@@ -551,8 +679,7 @@ actions:
       check says otherwise, the present data is kept beside its folder.
     repairs: [postgresql-configuration, recovery-flags, database-tools, long-transactions, archiver, space]
     run: patroni_reinitialise
-    check: |
-      patroni_members | while read -r _ _ url _; do patroni_followers "$url"; done | grep -qxFe "$member_name" || die "The replica is not streaming."
+    check: patroni_check_streaming
     check-timeout: 10 min
 
   # This includes PostgreSQL's minor releases, but holds back Patroni and etcd.
@@ -583,6 +710,35 @@ actions:
     run: if patroni_leads; then patroni_read; postgres_extensions "$update_extensions"; fi
     takes-node-away: false
     repeatable: true
+
+  # A major upgrade; see functions.d/major-*.sh.
+  major-prepare: {run: major_prepare, takes-node-away: false, repeatable: true, parallel: true}
+  major-review: {run: major_review, takes-node-away: false, repeatable: true}
+  major-rehearse: {run: major_rehearse, takes-node-away: false, repeatable: true}
+  major-pause: {run: major_pause, takes-node-away: false}
+  major-detach: {run: major_detach, repeatable: true, parallel: true}
+  major-mark-kept: {run: major_mark_kept, takes-node-away: false}
+  major-pause-pooler: {run: major_pause_pooler, takes-node-away: false, repeatable: true, parallel: true}
+  major-stop-primary: {run: major_stop_primary}
+  major-convert: {run: major_convert, takes-node-away: false}
+  major-start-new: {run: major_start_new, takes-node-away: false, repeatable: true}
+  major-resume-pooler: {run: major_resume_pooler, takes-node-away: false, repeatable: true, parallel: true}
+  major-keep: {run: major_keep, takes-node-away: false, repeatable: true}
+  major-resume-patroni: {run: major_resume_patroni, takes-node-away: false, repeatable: true}
+  major-first-statistics: {run: major_analyse 1, takes-node-away: false, repeatable: true}
+  major-statistics: {run: major_analyse, takes-node-away: false, repeatable: true}
+  major-rebuild: {run: major_rebuild new, check: patroni_check_streaming, check-timeout: 30 min, takes-node-away: false, repeatable: true, parallel: true}
+  major-restore-strict-mode: {run: major_restore_strict_mode, takes-node-away: false, repeatable: true, parallel: true}
+  major-verify: {check: 'major_locate_state; major_is_marked kept || major_verify "$version"', check-timeout: 30 s}
+  major-undo-primary: {run: major_undo_primary, takes-node-away: false, repeatable: true}
+  major-rejoin: {run: major_rejoin, takes-node-away: false, repeatable: true, parallel: true}
+  major-undo-pause: {run: major_undo_pause, takes-node-away: false, repeatable: true}
+  major-rebuild-kept: {run: major_rebuild new, check: patroni_check_streaming, check-timeout: 30 min, takes-node-away: false, repeatable: true}
+  major-promote: {run: major_promote, takes-node-away: false, repeatable: true}
+  major-delete-old: {run: major_delete_old, takes-node-away: false, repeatable: true, parallel: true}
+  major-abandon: {run: major_abandon, repeatable: true, parallel: true}
+  major-rebuild-old: {run: major_rebuild old, check: patroni_check_streaming, check-timeout: 30 min, takes-node-away: false, repeatable: true, parallel: true}
+  major-delete-linked: {run: major_delete_linked, takes-node-away: false, repeatable: true, parallel: true}
 
   # An operator's own procedure may name these two.
   download-from-repository:

@@ -120,8 +120,9 @@ bootstrap:
 postgresql:
   listen: 0.0.0.0:5432
   connect_address: $address:5432
-  data_dir: /var/lib/postgresql/pg
-  bin_dir: /usr/lib/postgresql/$(ls "$root/usr/lib/postgresql")/bin
+  data_dir: ${data_dir:-/var/lib/postgresql/pg}
+  bin_dir: ${bin_dir:-/usr/lib/postgresql/$(ls "$root/usr/lib/postgresql")/bin}${config_dir:+
+  config_dir: $config_dir}
   basebackup: [no-sync, {checkpoint: fast}]
   pg_hba: [local all all peer, host all all all md5, host replication all all md5]
   authentication:
@@ -139,7 +140,53 @@ all_replicas_stream() {
   (($(lab_get "http://$(host_address "$(verb_leader)"):8008/primary" | grep -o '"streaming"' | wc -l) == hosts - 1))
 }
 
-setup_patroni() {
+readonly postgresql_15=({postgresql-15,postgresql-client-15,libicu72,libldap-2.5-0,libllvm14}/bookworm)
+
+install_postgresql_15() { # host layout
+  verb_run "$1" sh -ec 'pg_dropcluster 17 main
+    dpkg --purge postgresql postgresql-17 postgresql-client-17
+    mkdir -p /etc/postgresql-common/createcluster.d
+    echo "create_main_cluster = false" >/etc/postgresql-common/createcluster.d/lab.conf' </dev/null >"$dir/host-$1/purge.log" 2>&1 ||
+    die "$(tail "$dir/host-$1/purge.log")"
+  verb_install "$1" "${postgresql_15[@]}"
+  verb_run "$1" rm /etc/postgresql-common/createcluster.d/lab.conf
+  case $2 in
+    debian) # as pg_createconfig_patroni sets it up, which leaves only the configuration
+      verb_run "$1" sh -ec 'pg_createcluster --start-conf manual 15 main >/dev/null
+        find /var/lib/postgresql/15/main -mindepth 1 -delete'
+      ;;
+    pgdg) # the folders of PGDG's rpms, with Debian's programs
+      verb_run "$1" sh -ec 'ln -s lib/postgresql/15 /usr/pgsql-15
+        ln -s lib/postgresql/17 /usr/pgsql-17
+        install -d -o postgres -g postgres /var/lib/pgsql /var/lib/pgsql/15'
+      ;;
+  esac
+}
+
+# Debian 12's PostgreSQL 15 on Debian 13, with a repository that offers 17.
+use_postgresql_15() { # layout
+  local files
+  [[ $QUORATE_LAB_PROFILE == newest ]] || die "PostgreSQL 15 with 17 on offer needs the profile newest"
+  bin_dir=/usr/lib/postgresql/15/bin
+  case $1 in
+    plain) ;;
+    debian) data_dir=/var/lib/postgresql/15/main config_dir=/etc/postgresql/15/main ;;
+    pgdg) data_dir=/var/lib/pgsql/15/data bin_dir=/usr/pgsql-15/bin ;;
+    *) die "the layout must be plain, debian or pgdg" ;;
+  esac
+  "$self" download "${postgresql_15[@]}" >/dev/null
+  on_all_hosts install_postgresql_15 "$1"
+  mapfile -t files < <("$self" download postgresql-17/trixie postgresql-client-17/trixie)
+  verb_repository "${files[@]}"
+}
+
+setup_patroni() { # [15 [layout]]
+  local bin_dir='' data_dir='' config_dir=''
+  case ${1:-} in
+    '') ;;
+    15) use_postgresql_15 "${2:-plain}" ;;
+    *) die "the only version to choose is 15" ;;
+  esac
   start_etcd
   on_all_hosts start_patroni_member
   await 240 "a primary with streaming replicas" all_replicas_stream
@@ -269,7 +316,9 @@ verb_load() {
 
 has_load_ended() { ! is_ours "$dir/load.pid"; }
 
-verb_verdict() {
+verb_verdict() { # [--outage SECONDS]
+  [[ $# == 0 || $* =~ ^--outage\ [0-9]+$ ]] || die "verdict takes only --outage SECONDS"
+  echo "${2:-0}" >"$dir/load.outage"
   is_ours "$dir/load.pid" || die "the load is not running (see $dir/load.log)"
   kill "$(<"$dir/load.pid")"
   await 120 "the writer to read its writes back" has_load_ended

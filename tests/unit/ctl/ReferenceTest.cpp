@@ -178,6 +178,7 @@ const char* conditionOf(procedure::When when)
     case NotOnTarget: return "unless the node has the target version";
     case RestartedSinceGate: return "if the node has restarted";
     case Leader: return "if the node is the leader";
+    case Undoing: return "only to undo the outage";
     case Always: break;
     }
     return "";

@@ -217,6 +217,9 @@ std::vector<StepRow> stepRows(const procedure::Plan& plan)
         if (step.when == procedure::When::Leader) {
             row.state.word = QObject::tr("Leader only");
         }
+        if (step.when == procedure::When::Undoing) {
+            row.state = {Glyph::None, Tone::Muted, QObject::tr("Only to undo")};
+        }
         if (step.pointOfNoReturn && &step == procedure::noReturnStep(plan)) {
             row.state = {Glyph::Flag, Tone::Warn, QObject::tr("Point of no return")};
         }

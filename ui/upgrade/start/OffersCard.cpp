@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/start/OffersCard.h"
 
+#include "core/domain/KeptNode.h"
 #include "core/product/RepositoryState.h"
 #include "core/product/UpdateBoard.h"
 #include "core/product/VersionOffers.h"
@@ -51,6 +52,59 @@ void addVersionOffers(const UpdateSurvey& hosts, std::vector<UpgradeOffer>& offe
     }
 }
 
+/// The upgrade can be planned only with the result of a rehearsal, which therefore comes first.
+void addSeriesOffers(const product::VersionOffer& offer,
+                     const std::vector<procedure::Procedure>& procedures,
+                     const ClusterSnapshot& snapshot, std::vector<UpgradeOffer>& offers)
+{
+    const auto upgrade =
+        std::ranges::find(procedures, offer.component.seriesProcedure, &procedure::Procedure::id);
+    if (upgrade == procedures.end() || offer.installed.isEmpty()) {
+        return;
+    }
+    for (const QString& series : offer.newerSeries) {
+        const QString result = rehearsalResult(snapshot, series);
+        const bool isReady = upgrade->rehearsal.isEmpty() || !result.isEmpty();
+        UpgradeOffer row{
+            .title =
+                QStringLiteral("%1 %2 → %3")
+                    .arg(offer.component.title.translated(),
+                         seriesOf(offer.installed.first(), offer.component.seriesNumbers), series),
+            .detail =
+                result.isEmpty()
+                    ? OffersCard::tr("A new major version. A rehearsal shows what would fail and "
+                                     "how long the outage would be, and leaves the service alone.")
+                    : OffersCard::tr("Rehearsed. Expected outage: %1.").arg(result),
+            .version = series};
+        if (!upgrade->rehearsal.isEmpty()) {
+            row.action = OffersCard::tr("Rehearse…");
+            row.procedure = upgrade->rehearsal;
+            row.isSecondary = isReady;
+            offers.push_back(row);
+            row.continuesRow = true;
+        }
+        if (isReady) {
+            row.action = OffersCard::tr("Upgrade…");
+            row.procedure = upgrade->id;
+            row.isSecondary = false;
+            offers.push_back(row);
+        }
+    }
+}
+
+std::vector<UpgradeOffer> endingOffers(const KeptNode& kept, TimePoint now)
+{
+    return {
+        {.title = kept.sentence(now).translated(),
+         .detail = OffersCard::tr(
+             "Finishing gives up this way back. Rolling back loses every write since the upgrade."),
+         .action = OffersCard::tr("Finish upgrade…"),
+         .ending = service::KeptEnding::Finish},
+        {.action = OffersCard::tr("Roll back…"),
+         .ending = service::KeptEnding::RollBack,
+         .continuesRow = true}};
+}
+
 void addPatchOffer(const UpdateSurvey& hosts, const ProcedureId& procedure, TimePoint now,
                    std::vector<UpgradeOffer>& offers)
 {
@@ -83,6 +137,16 @@ void addPatchOffer(const UpdateSurvey& hosts, const ProcedureId& procedure, Time
     if (!offer.title.isEmpty()) {
         offers.push_back(offer);
     }
+}
+
+QString buttonNameOf(const UpgradeOffer& offer)
+{
+    if (offer.ending) {
+        return *offer.ending == service::KeptEnding::Finish ? u"finishUpgradeButton"_s
+                                                            : u"rollBackToKeptButton"_s;
+    }
+    return offer.procedure.isEmpty() ? u"installPracticeButton"_s
+                                     : QString(u"install-"_s + offer.procedure.value);
 }
 
 } // namespace
@@ -133,14 +197,20 @@ void OffersCard::showCluster(service::ClusterService* cluster, bool mayStart)
     if (hasRepositories) {
         const UpdateSurvey& hosts = m_context.updates->of(m_cluster);
         addVersionOffers(hosts, offers);
+        const auto procedures = m_context.upgrades.procedures(status->identity.system);
         if (const ProcedureId patch = service::patchProcedureOf(status->identity.system);
-            std::ranges::count(m_context.upgrades.procedures(status->identity.system), patch,
-                               &procedure::Procedure::id)
-            > 0) {
+            std::ranges::count(procedures, patch, &procedure::Procedure::id) > 0) {
             addPatchOffer(hosts, patch, now, offers);
         }
         std::ranges::stable_sort(offers, {},
                                  [](const UpgradeOffer& offer) { return offer.tag.isEmpty(); });
+        if (const auto kept = keptNodeIn(*status->snapshot)) {
+            std::ranges::copy(endingOffers(*kept, now), std::inserter(offers, offers.begin()));
+        } else {
+            for (const product::VersionOffer& offer : product::versionOffers(hosts)) {
+                addSeriesOffers(offer, procedures, *status->snapshot, offers);
+            }
+        }
         m_state->setText(m_isRefreshing
                              ? tr("Refreshing the package indexes…")
                              : product::repositoryState(hosts, !offers.empty(), now).translated());
@@ -176,12 +246,15 @@ void OffersCard::setOffers(std::vector<UpgradeOffer> offers)
     }
     m_offers = std::move(offers);
     discardWidgets(*m_rows->layout());
-    for (const UpgradeOffer& offer : m_offers) {
-        m_rows->layout()->addWidget(makeRow(offer, &offer == &m_offers.front()));
+    const auto first = std::ranges::find(m_offers, false, &UpgradeOffer::isSecondary);
+    QGridLayout* row = nullptr;
+    for (auto offer = m_offers.begin(); offer != m_offers.end(); ++offer) {
+        row = offer->continuesRow && row != nullptr ? row : addRow(*offer);
+        addButton(*row, *offer, offer == first);
     }
 }
 
-QWidget* OffersCard::makeRow(const UpgradeOffer& offer, bool isFirst)
+QGridLayout* OffersCard::addRow(const UpgradeOffer& offer)
 {
     const Theme& theme = m_context.theme;
     auto* row = new QWidget(m_rows);
@@ -199,15 +272,19 @@ QWidget* OffersCard::makeRow(const UpgradeOffer& offer, bool isFirst)
     if (!offer.tag.isEmpty()) {
         grid->addWidget(new TagLabel(theme, offer.tag.toUpper(), Tone::Warn, row), 0, 1, 2, 1);
     }
-    auto* button = new QPushButton(offer.action, row);
-    button->setObjectName(offer.procedure.isEmpty()
-                              ? QStringLiteral("installPracticeButton")
-                              : QLatin1String("install-") + offer.procedure.value);
+    m_rows->layout()->addWidget(row);
+    return grid;
+}
+
+void OffersCard::addButton(QGridLayout& row, const UpgradeOffer& offer, bool isFirst)
+{
+    constexpr int kFirstButtonColumn = 2;
+    auto* button = new QPushButton(offer.action, row.parentWidget());
+    button->setObjectName(buttonNameOf(offer));
     button->setAccessibleDescription(visibleText(offer.title));
     button->setProperty("kind", isFirst ? QStringLiteral("primary") : QString());
     connect(button, &QPushButton::clicked, this, [this, offer] { Q_EMIT chosen(offer); });
-    grid->addWidget(button, 0, 2, 2, 1);
-    return row;
+    row.addWidget(button, 0, std::max(row.columnCount(), kFirstButtonColumn), 2, 1);
 }
 
 void OffersCard::refreshIndexes()

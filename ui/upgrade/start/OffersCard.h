@@ -2,10 +2,12 @@
 #pragma once
 
 #include "core/service/cluster/ClusterService.h"
+#include "core/service/run/KeptEndings.h"
 #include "ui/context/UiContext.h"
 
 #include <QWidget>
 
+class QGridLayout;
 class QPushButton;
 
 namespace quorate::ui {
@@ -21,7 +23,10 @@ struct UpgradeOffer {
     QString action{};
     ProcedureId procedure{}; ///< empty: a practice package
     QString version{};
-    std::vector<NodeId> nodes{}; ///< empty: all
+    std::vector<NodeId> nodes{};                 ///< empty: all
+    std::optional<service::KeptEnding> ending{}; ///< instead of `procedure`
+    bool continuesRow = false; ///< a further button beside that of the offer before it
+    bool isSecondary = false;  ///< a later button is the more likely choice
     bool operator==(const UpgradeOffer&) const = default;
 };
 
@@ -40,7 +45,8 @@ Q_SIGNALS:
 
 private:
     void setOffers(std::vector<UpgradeOffer> offers);
-    [[nodiscard]] QWidget* makeRow(const UpgradeOffer& offer, bool isFirst);
+    [[nodiscard]] QGridLayout* addRow(const UpgradeOffer& offer);
+    void addButton(QGridLayout& row, const UpgradeOffer& offer, bool isFirst);
     void refreshIndexes();
 
     const UiContext& m_context;

@@ -65,19 +65,35 @@ void runPlanned(Session& session, const service::PlanRequest& request, const Pla
         [&session, plan](const StagedFiles&) { startPlan(session, plan); });
 }
 
-void planAndRun(Session& session, const service::PlanRequest& request)
+void planAndRun(Session& session, const service::PlanRequest& request, bool mayRehearse = true);
+
+void rehearseFirst(Session& session, const service::PlanRequest& request)
+{
+    service::PlanRequest rehearsal = request;
+    rehearsal.rehearses = true;
+    session.whenReady<Plan>(session.services().upgrades().plan(rehearsal), [&session, request](
+                                                                               const Plan& plan) {
+        if (isPlanConfirmed(session, plan)) {
+            startPlan(session, plan, [&session, request] { planAndRun(session, request, false); });
+        }
+    });
+}
+
+void planAndRun(Session& session, const service::PlanRequest& request, bool mayRehearse)
 {
     if (const auto obstacle = obstacleTo(session, request)) {
         session.endWith(*obstacle);
         return;
     }
     deliver(session.services().upgrades().plan(request), &session,
-            [&session, request](const Result<Plan>& plan) {
+            [&session, request, mayRehearse](const Result<Plan>& plan) {
                 if (const auto obstacle =
                         obstacleTo(session, request)) { // the hosts have been asked now
                     session.endWith(*obstacle);
                 } else if (plan) {
                     runPlanned(session, request, *plan);
+                } else if (mayRehearse && plan.error().code == u"not-rehearsed") {
+                    rehearseFirst(session, request);
                 } else if (hasNothingToDo(plan.error(), request,
                                           *statusFor(session, request)->snapshot)) {
                     endWithNothingToDo(session, plan.error().message);

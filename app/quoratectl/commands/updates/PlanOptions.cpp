@@ -116,6 +116,7 @@ Result<service::PlanRequest> upgradeRequestOf(const Arguments& arguments)
     return planRequestOf(arguments).map([&arguments](service::PlanRequest request) {
         request.to = arguments.value("--to").trimmed();
         request.component = arguments.value("--component");
+        request.rehearses = arguments.has("--rehearse");
         return request;
     });
 }

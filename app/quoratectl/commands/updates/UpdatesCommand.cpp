@@ -57,6 +57,7 @@ QJsonArray componentsJson(const UpdateSurvey& survey)
             {QStringLiteral("latest"),
              offer.latest().isEmpty() ? QJsonValue() : QJsonValue(offer.latest())},
             {QStringLiteral("passedOver"), passedOverJson(offer)},
+            {QStringLiteral("newerSeries"), QJsonArray::fromStringList(offer.newerSeries)},
             {QStringLiteral("problem"), offer.problem.english()}});
     }
     return list;
@@ -72,6 +73,11 @@ void printVersionOffers(const UpdateSurvey& survey)
             {offer.component.id, offer.package, offer.installed.join(QStringLiteral(", ")),
              offer.available.isEmpty() ? none : Text(offer.available.join(QStringLiteral(", ")))});
         notes << offer.problem << offer.passedOverText();
+        for (const QString& series : offer.newerSeries) {
+            notes.append(Text::tr("%1 %2 is a new major version. To try it: quoratectl upgrade "
+                                  "--component %3 --to %2 --rehearse")
+                             .arg(offer.component.title, series, offer.component.id));
+        }
         for (const auto& [version, nodes] : offer.lacking) {
             notes.append(Text::tr("The repositories of %1 do not offer %2 %3")
                              .arg(nodeList(nodes), offer.package, version));

@@ -1,0 +1,256 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# A major upgrade of PostgreSQL: what would stop it, and what pg_upgrade would lose without a word.
+# Each check ends its shell, and needs major_read.
+# shellcheck shell=sh disable=SC2154,SC2034,SC2030,SC2031,SC2015
+
+# Prints why this cluster cannot be upgraded at all, if there is a reason. It needs $configuration and $data.
+major_unsupported() {
+  if patroni_lookup citus.group citus.database; then
+    echo "Quorate does not upgrade Citus, whose groups would all have to change together."
+  elif grep -qs '"standby_cluster": *{ *"' "$data/patroni.dynamic.json"; then
+    echo "Quorate does not upgrade a standby cluster. Upgrade the cluster that it follows, and then create it anew."
+  fi
+}
+
+# The first line of a preflight check. With "primary", the check is about the whole database.
+major_begin_check() {
+  [ "$kind" != witness ] || not_applicable
+  [ "${1-}" != primary ] || patroni_leads || not_applicable
+  major_locate_state
+  major_is_marked layout || die "This host has not taken part in a rehearsal. Rehearse again."
+  major_read
+}
+
+# QUERY. Prints its rows from every database, each followed by the name of that.
+major_rows_everywhere() (
+  query_seconds=20
+  databases=$(postgres_rows 'select datname::text from pg_database where datallowconn and datconnlimit <> -2') || exit
+  printf '%s\n' "$databases" | while IFS= read -r database; do
+    postgres_query "select found || ' in ' || current_database() from ($1) query (found)" "$query_seconds" \
+      "$database" || fail_unknown "The database $database cannot be asked."
+  done
+)
+
+# LINES SENTENCE… Fails if there are lines. The sentence ends with the first few of them.
+major_object_to() {
+  [ -n "$1" ] || return 0
+  listed=$(printf '%s\n' "$1" | awk -v max=8 '
+    NR <= max { printf "%s%s", (NR > 1 ? ", " : ""), $0 }
+    END { if (NR > max) printf " and %d more", NR - max }')
+  shift
+  die "$*: $listed."
+}
+
+# ------------------------------------------------------------------------------------------------------- every host
+
+major_check_folders() {
+  catalogue_bytes=500000000
+  if mountpoint -q "$old_data"; then
+    die "The data folder $old_data is a mount point, and the new one must be beside it on the same file system." \
+      "Move the data into a subfolder first."
+  fi
+  for path in "$aside" "$new_data" "$new_folder"; do
+    [ "$path" = "$old_data" ] || [ "$path" = "$old_folder" ] || [ -z "$(ls -A "$path" 2>/dev/null)" ] ||
+      die "$path is in the way. Remove it if it is left over; pg_dropcluster removes a cluster of Debian's."
+  done
+  need_space "$old_data" "$catalogue_bytes"
+}
+
+# The edit is tried on a copy, which is then read as Patroni would.
+major_check_patroni_file() {
+  if grep -qazE '^PATRONI_(CONFIGURATION|POSTGRESQL_(BIN|DATA|CONFIG)_DIR)=' "/proc/$pid/environ"; then
+    die "Patroni takes PostgreSQL's folders from its environment. Move these settings into $config_file."
+  fi
+  [ -f "$config_file" ] || die "Quorate changes Patroni's paths only in a single file, and $config_file is none."
+  edited=$(sed -E "$(major_path_edits new)" "$config_file" | yaml_flatten)
+  next_bin=$(printf '%s\n' "$edited" | value_of postgresql.bin_dir)
+  next_data=$(printf '%s\n' "$edited" | value_of postgresql.data_dir)
+  [ "${next_bin%/}" = "$new_bin" ] || die "Set postgresql.bin_dir to $old_bin in $config_file, so that it can change."
+  [ "$(realpath -m "$next_data")" = "$new_data" ] || die "Give postgresql.data_dir as an absolute path in $config_file."
+  # A paused Patroni starts PostgreSQL only when it is asked to.
+  major_post reload >/dev/null || die "Patroni's REST API does not accept requests from this host."
+}
+
+# template1 counts too, and a replica needs the same files as the primary.
+major_check_libraries() {
+  libraries=$(major_rows_everywhere "select distinct probin from pg_proc where probin is not null and oid >= 16384
+    union select distinct plugin::text from pg_replication_slots where plugin is not null and $old >= 17
+    union select trim(library, ' \"') from pg_settings, unnest(string_to_array(setting, ',')) library
+      where name like '%\\_preload\\_libraries'") || exit
+  extensions=$(major_rows_everywhere 'select extname::text from pg_extension') || exit
+  major_locate_new_files
+  missing=$(
+    printf '%s\n' "$libraries" | while read -r name rest; do
+      file=${name#\$libdir/}
+      case $file in
+        '') continue ;;
+        /*) ;;
+        *) file=$new_libraries/$file ;;
+      esac
+      [ -e "$file" ] || [ -e "$file.so" ] || echo "the library ${name#\$libdir/} $rest"
+    done
+    printf '%s\n' "$extensions" | while read -r name rest; do
+      [ -e "$new_shared/extension/$name.control" ] || echo "the extension $name $rest"
+    done
+    for file in "$old_shared"/tsearch_data/* "$old_shared"/timezonesets/*; do
+      [ -e "$new_shared/${file#"$old_shared"/}" ] || echo "a copy of $file"
+    done
+  )
+  major_object_to "$missing" "PostgreSQL $new lacks these on this host"
+}
+
+# The server's package may lack pg_config, so the folders are found from the programs'.
+major_locate_new_files() {
+  old_home=$(realpath "$old_bin/..")
+  new_home=$(realpath "$new_bin/..")
+  new_libraries=$new_home/lib
+  [ -d "$new_libraries" ] || new_libraries=$new_home/lib64
+  old_shared=$old_home/share new_shared=$new_home/share
+  for prefix in /usr/share/postgresql/ /usr/share/postgresql; do
+    [ -d "$new_shared" ] || old_shared=$prefix$old new_shared=$prefix$new
+  done
+}
+
+# The new server reads a copy of this host's settings, which has those from Patroni's store too, and exits.
+major_check_settings() {
+  copy=$(mktemp -d)
+  trap 'rm -rf "$copy"' EXIT
+  major_carry_over "$old_data" "$copy"
+  major_carry_over "$old_folder" "$copy"
+  # The new folders do not exist yet, so the copy stands in for them.
+  find "$copy" -maxdepth 2 -type f -name '*.conf' -exec sed -i "s#$new_folder#$copy#g; s#$new_data#$copy#g" {} +
+  chown -R "$owner" "$copy"
+  said=$(major_run "$new_bin/postgres" -D "$copy" -C port 2>&1) && return
+  refused=$(printf '%s\n' "$said" | sed -En "s#$copy#$old_folder#g; s/.*(LOG|FATAL): +//p" | grep -v 'contains errors')
+  major_object_to "${refused:-$said}" "PostgreSQL $new would not start with the present settings"
+}
+
+major_check_managed_file() {
+  comment=$(grep -m 1 -iE '^\s*#.*(ansible|puppet|chef|salt|managed|do not edit)' "$config_file") || return 0
+  die "$config_file seems to be generated (\"$comment\"). If that tool restores the paths of PostgreSQL $old, Patroni" \
+    "cannot start it. After the upgrade, the programs are in $new_bin and the data is in $new_data."
+}
+
+major_check_copy() {
+  ! patroni_leads || return 0
+  said=$(postgres_ask_member "$primary" replication true IDENTIFY_SYSTEM 2>&1) && return
+  die "This replica could not copy the primary at $primary: $(printf '%s\n' "$said" | head -n 1)"
+}
+
+major_check_replica_room() {
+  ! patroni_leads || return 0
+  # shellcheck disable=SC2046 # the paths have no spaces
+  reason=$(need_room_to_keep $(postgres_folders) 2>&1) && return
+  die "This replica's data will be deleted before it is copied anew, because there is no room for both. $reason"
+}
+
+# -------------------------------------------------------------------------------------------------- the database
+
+major_check_database() {
+  prepared=$(postgres_rows "select gid || ' in ' || database from pg_prepared_xacts") || exit
+  major_object_to "$prepared" "Commit or roll back these prepared transactions"
+  closed=$(postgres_rows "select datname::text from pg_database
+    where (not datallowconn or datconnlimit = -2) and datname <> 'template0'") || exit
+  major_object_to "$closed" "pg_upgrade must be able to connect to every database, but cannot to these"
+  inside=$(postgres_rows "select spcname::text from pg_tablespace
+    where pg_tablespace_location(oid) like '$old_data/%' or pg_tablespace_location(oid) like 'pg\\_tblspc/%'") || exit
+  major_object_to "$inside" "The replicas could not be copied, because these tablespaces are in the data folder"
+  cluster=$(observe patroni_ask cluster) || exit
+  if printf '%s\n' "$cluster" | grep -qE '^scheduled_switchover\.|\.scheduled_restart\.'; then
+    die "Patroni has scheduled a switchover or a restart. Remove it with patronictl flush."
+  fi
+}
+
+# The new cluster begins with timeline 1 again. pgBackRest keeps each major version's log apart by itself.
+major_check_restore_command() {
+  command=$({
+    printf '%s\n' "$configuration"
+    patroni_ask config
+  } | sed -n 's/^postgresql\.recovery_conf\.restore_command=//p' | tail -n 1)
+  case $command in
+    '' | *pgbackrest*) return 0 ;;
+  esac
+  die "The new replicas would fetch the history of PostgreSQL $old with restore_command, and then not start."
+}
+
+major_check_slots() {
+  patroni_slots=$(patroni_members | cut -d ' ' -f 5- | tr 'A-Z.-' 'a-z__' | tr -cd 'a-z0-9_\n' | paste -sd ' ')
+  lost=$(postgres_rows "select slot_name || ' (' || slot_type || ')' from pg_replication_slots
+    where not temporary and (slot_type = 'physical' or $old < 17)
+      and slot_name <> all (string_to_array('$patroni_slots', ' '))
+    union select 'the client ' || coalesce(nullif(application_name, ''), host(client_addr)) from pg_stat_replication
+    where translate(lower(application_name), '.-', '__') <> all (string_to_array('$patroni_slots', ' '))
+      and pid not in (select active_pid from pg_replication_slots where active)") || exit
+  major_object_to "$lost" "These lose their position, so they miss changes or need a new copy"
+}
+
+major_check_subscriptions() {
+  found=$(postgres_rows "select 'the subscription ' || subname from pg_subscription where $old < 17
+    union select 'the replication origin ' || roname from pg_replication_origin where roname not like 'pg\\_%'") || exit
+  major_object_to "$found" "pg_upgrade forgets how far these have come, and disables subscriptions"
+}
+
+major_check_commit_timestamps() {
+  is_tracked=$(postgres_rows "select current_setting('track_commit_timestamp')") || exit
+  [ "$is_tracked" = off ] || die "pg_upgrade forgets the commit times that track_commit_timestamp has recorded."
+}
+
+# pg_dump passes over these schemas, unless an extension owns the object.
+major_check_catalogue() {
+  found=$(major_rows_everywhere "select pg_describe_object(classid, objid, 0) from pg_depend d
+    where refclassid = 'pg_namespace'::regclass and refobjid = 'information_schema'::regnamespace and objid >= 16384
+      and not exists (select from pg_depend e where (e.classid, e.objid, e.deptype) = (d.classid, d.objid, 'e'))
+    union select pg_describe_object(class, id, 0) from (
+        select tableoid, oid, pronamespace from pg_proc union all select tableoid, oid, relnamespace from pg_class
+        union all select tableoid, oid, oprnamespace from pg_operator
+        union all select tableoid, oid, cfgnamespace from pg_ts_config
+        union all select tableoid, oid, dictnamespace from pg_ts_dict
+        union all select tableoid, oid, collnamespace from pg_collation) own (class, id, schema)
+      where schema = 'pg_catalog'::regnamespace and id >= 16384
+        and not exists (select from pg_depend e where (e.classid, e.objid, e.deptype) = (class, id, 'e'))") || exit
+  major_object_to "$found" "pg_upgrade drops what was added to PostgreSQL's own schemas"
+}
+
+major_is_strict() { grep -qsiE '"synchronous_mode_strict": *"?(true|on|yes|1)' "$data/patroni.dynamic.json"; }
+
+major_check_synchronous() {
+  if major_is_strict; then
+    die "Strict synchronous mode would block all writes until a replica has been copied. Quorate turns it off until" \
+      "then, so the writes of that time exist on one host only."
+  fi
+  ! grep -qsiE '"synchronous_mode": *"?(true|on|yes|1|quorum)' "$data/patroni.dynamic.json" || return 0
+  names=$(postgres_rows "select current_setting('synchronous_standby_names')") || exit
+  [ -z "$names" ] || die "synchronous_standby_names is set by hand, so writes wait until that standby has been copied."
+}
+
+# Prints what the operator will have to accept, and last the new release. Fails with all that would stop the upgrade.
+major_review() {
+  major_read
+  findings=''
+  major_must_pass major_check_folders major_check_patroni_file major_check_libraries major_check_settings
+  major_should_pass major_check_managed_file
+  if patroni_leads; then
+    major_must_pass major_check_database major_check_restore_command
+    major_should_pass major_check_slots major_check_subscriptions major_check_commit_timestamps \
+      major_check_catalogue major_check_synchronous
+  else
+    major_must_pass major_check_copy
+    major_should_pass major_check_replica_room
+  fi
+  [ -z "$findings" ] || die "The upgrade would fail.$findings"
+  major_run "$new_bin/postgres" --version | awk '{ print $3 }'
+}
+
+# CHECK… Adds what they find to $findings.
+major_must_pass() {
+  for check; do
+    said=$("$check" 2>&1) || findings="$findings $said"
+  done
+}
+
+# CHECK…
+major_should_pass() {
+  for check; do
+    said=$("$check" 2>&1) || echo "You will have to accept this: $said"
+  done
+}

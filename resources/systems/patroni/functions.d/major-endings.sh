@@ -1,0 +1,227 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# A major upgrade of PostgreSQL: copying the replicas, and its two endings. Finishing rebuilds the kept replica, and a
+# rollback promotes it.
+#
+# A replica's markers, for the version that it is to get:
+#   places-VERSION   its folders, which are about to be emptied
+#   emptied-VERSION  they are, so whatever is in them belongs to an unfinished copy
+#   copied-VERSION   the copy is complete
+# shellcheck shell=sh disable=SC2154,SC2034,SC2030,SC2031,SC2015
+
+# Prints "ROLE<tab>STATE<tab>HOST[:PORT]<tab>NAME" for each member in Patroni's store.
+major_stored_members() (
+  table=$(patroni_ctl_with_store list -f tsv) || exit
+  printf '%s\n' "$table" | awk -F '\t' -v OFS='\t' '
+    NR == 1 { for (i = 1; i <= NF; i++) at[$i] = i; next }
+    { print $at["Role"], $at["State"], $at["Host"], $at["Member"] }'
+)
+
+# VERSION. Prints the HOST:PORT of the primary, which must run that version.
+major_primary_on() (
+  address=$(major_stored_members | awk -F '\t' '$1 == "Leader" { print $3 }')
+  case $address in
+    '') die "Patroni's store names no primary." ;;
+    *:[0-9]*) ;;
+    *) address=$address:5432 ;;
+  esac
+  running=$(postgres_ask_member "$address" replication true 'SHOW server_version_num') || exit
+  [ $((running / 10000)) = "$1" ] || die "The primary at $address does not run PostgreSQL $1."
+  printf '%s\n' "$address"
+)
+
+# VERSION SUFFIX must|may. Empties the replica's folders. Their contents are kept beside them, or may be deleted if
+# there is no room.
+major_make_room() (
+  places=$(cat "$state/places-$1")
+  # shellcheck disable=SC2086 # the paths have no spaces
+  reason=$(need_room_to_keep $places 2>&1) || [ "$3" = may ] || die "The upgraded data cannot be kept aside. $reason"
+  printf '%s\n' "$places" | tac | while read -r place; do
+    [ -d "$place" ] && [ ! -e "$place.$2" ] || continue
+    if [ -z "$reason" ]; then
+      keep_by_moving "$place" "$place.$2"
+    else
+      echo "The former data in $place is deleted, because there is no room to keep it."
+    fi
+  done
+)
+
+# VERSION PROGRAMS FOLDER. Patroni's own methods are not used, because they may restore a backup of the other version.
+major_copy_primary() (
+  source_address=$(major_primary_on "$1")
+  while read -r place; do
+    major_empty "$place"
+  done <"$state/places-$1"
+  major_empty "$3"
+  major_make_parent "$3"
+  major_make_folder "$3"
+  read -r log_folder <"$state/log-folder"
+  postgres_sign_in_as replication
+  major_run "$2/pg_basebackup" -w -h "${source_address%:*}" -p "${source_address##*:}" -D "$3" --checkpoint=fast \
+    --wal-method=stream ${log_folder:+--waldir "$log_folder"}
+  # The copy has the primary's settings and certificates, and this node has its own.
+  cp -a --remove-destination "$work/own-files/." "$3/"
+  major_run touch "$3/standby.signal"
+  sync -f "$3"
+)
+
+# VERSION. Notes what a new copy must be like, while the present data is still there.
+major_remember_own_files() {
+  rm -rf "$work"
+  major_make_folder "$work"
+  major_make_folder "$work/own-files"
+  major_carry_over "$data" "$work/own-files"
+  rm -f "$work/own-files/patroni.dynamic.json"
+  # The old version might refuse the settings of the new one.
+  [ "$1" = "$new" ] || rm -f "$work/own-files"/*.conf
+  [ ! -d "$data" ] || chmod --reference="$data" "$work/own-files"
+  sync -f "$work"
+  major_mark log-folder "$([ ! -L "$data/pg_wal" ] || realpath "$data/pg_wal")"
+  major_mark "places-$1" "$(postgres_folders)"
+}
+
+# new|old. Replaces this node's data with a copy of the primary's, and starts it.
+major_rebuild() {
+  major_read
+  if [ "$1" = new ]; then
+    wanted=$new programs=$new_bin target=$new_data suffix=quorate-$old keeps=may
+  else
+    wanted=$old programs=$old_bin target=$old_data suffix=quorate-$new-$(date -u +%Y%m%dT%H%M%SZ) keeps=must
+  fi
+  bin=$programs
+  if ! major_is_marked "emptied-$wanted"; then
+    major_is_fenced || die "Patroni has not been stopped on this node."
+    major_await 60 "a primary on PostgreSQL $wanted" major_primary_on "$wanted"
+    major_stop_server "$data" 600
+    major_is_marked "places-$wanted" || major_remember_own_files "$wanted"
+    major_make_room "$wanted" "$suffix" "$keeps"
+    major_mark "emptied-$wanted"
+  fi
+  if ! major_is_marked "copied-$wanted"; then
+    major_copy_primary "$wanted" "$programs" "$target"
+    [ "$1" = old ] || major_create_new_folder
+    major_point_patroni_at "$1"
+    major_mark started
+    major_mark "copied-$wanted"
+  fi
+  rm -f "$state/kept"
+  major_start_patroni
+}
+
+# It stays off while the only replica is kept.
+major_restore_strict_mode() {
+  major_locate_state
+  major_is_marked strict || return 0
+  major_read
+  if [ -z "$(patroni_streaming)" ]; then
+    echo "Strict synchronous mode stays off, because no standby streams."
+    return
+  fi
+  major_configure synchronous_mode_strict=true
+  rm "$state/strict"
+  echo "Strict synchronous mode is on again."
+}
+
+# VERSION
+major_verify() {
+  running=$(postgres_version)
+  [ "${running%%.*}" = "$1" ] || die "PostgreSQL $1 should be running, but Patroni reports ${running:-no version}."
+  echo "PostgreSQL $running is running."
+}
+
+# ---------------------------------------------------------------------------------------------------------- finishing
+
+major_begin_check_of_kept() {
+  major_begin_check
+  major_is_marked kept || not_applicable
+}
+
+# With only two nodes, the operator has chosen to do without another replica.
+major_check_can_finish() {
+  major_primary_on "$new" >/dev/null || exit
+  [ "$members" -gt 2 ] || return 0
+  # Patroni 3.0 calls a replica that streams "running".
+  major_stored_members | grep -qE '^(Replica|[A-Za-z]+ Standby)[[:blank:]](streaming|running)[[:blank:]]' ||
+    die "No replica streams from the new primary, so this one is the only other copy of the data."
+}
+
+major_check_backup_known() {
+  if have pgbackrest && major_run pgbackrest info 2>/dev/null | awk -v version="($new):" '
+    $1 == "db" { is_new = 0 }
+    $1 == "wal" && $4 == version { is_new = 1 }
+    is_new && $1 == "full" && $2 == "backup:" { found = 1 }
+    END { exit !found }'; then
+    return 0
+  fi
+  die "Quorate knows of no backup of PostgreSQL $new, and finishing deletes the last data of $old."
+}
+
+# Deletes what is left of the old version's data. Its packages stay.
+major_delete_old() {
+  major_locate_state
+  major_is_marked layout || return 0
+  major_read
+  major_verify "$new"
+  rm -rf "$new_data"/pg_tblspc/*/"PG_${old}_"*
+  [ "$old_data" = "$new_data" ] || rmdir "$old_data" 2>/dev/null || true
+  major_remove_folder old
+  major_forget
+}
+
+# Deletes the old version's folders that were moved aside. The markers that are cleanup tasks outlast the upgrade.
+major_forget() {
+  rm -rf "$aside" "$staged" "$work"
+  if major_is_marked "places-$new"; then
+    while read -r place; do
+      rm -rf "$place.quorate-$old"
+    done <"$state/places-$new"
+  fi
+  find "$state" -mindepth 1 ! -name strict ! -name statistics -delete
+}
+
+# -------------------------------------------------------------------------------------------------------- rolling back
+
+major_check_kept_data() {
+  ! major_is_marked "places-$new" || die "Finishing has already begun to replace this replica's data."
+  [ -n "$(major_control "$old_data" 'Database cluster state')" ] || die "$old_data has no data of PostgreSQL $old."
+}
+
+major_check_writes_lost() {
+  read -r _ since _ <"$state/kept"
+  die "Every write since $(date -u -d "@$since" '+%Y-%m-%d %H:%M:%S UTC') is lost, and unlogged tables will be empty." \
+    "The upgraded data stays beside the data folder of each other node."
+}
+
+# The fence comes first, so that no upgraded node can claim the cluster again.
+major_abandon() {
+  major_read
+  major_fence
+  major_stop_server "$data" 60 || major_stop_server "$data" 60 immediate
+}
+
+# The kept replica's own copy of the configuration still has the pause.
+major_promote() {
+  major_read
+  if major_is_fenced; then
+    major_check_kept_data
+    major_relax_strict_mode "$old_data"
+    major_clear_store "$(major_stored_members | awk -F '\t' '$1 == "Leader" { print $4 }')"
+  fi
+  major_leave_tasks "$old"
+  major_start_server
+  postgres_query 'select pg_promote(true, 600) where pg_is_in_recovery()' 600 >/dev/null
+  major_await_leader
+  rm -f "$state/kept"
+  major_resume_patroni
+}
+
+# The upgraded data stays aside. The folder that pg_upgrade has linked is of no use to anybody.
+major_delete_linked() {
+  major_locate_state
+  major_is_marked layout || return 0
+  major_read
+  major_verify "$old"
+  rm -f "$state/statistics" "$state/strict"
+  [ "$old_data" = "$new_data" ] || rmdir "$new_data" 2>/dev/null || true
+  major_remove_folder new
+  major_forget
+}

@@ -1,0 +1,272 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# A major upgrade of PostgreSQL: the steps of its outage in their order, and those that undo it.
+#
+# The primary's markers:
+#   stopping    it may be anywhere between running and converted
+#   started     the new version may have written to the linked files, so the old folder must never start again
+# shellcheck shell=sh disable=SC2154,SC2034,SC2030,SC2031,SC2015
+
+# PATH. Sends a request that changes something. The password stays off the command line.
+major_post() (
+  user=$(patroni_option restapi.authentication.username restapi.username) || user=''
+  password=$(patroni_option restapi.authentication.password restapi.password) || password=''
+  {
+    [ -z "$user" ] || printf '%s\n' "$user:$password" | sed 's/[\\"]/\\&/g; s/.*/user = "&"/'
+  } | patroni_api -f -m 120 -K - -d '{}' --url "$endpoint/$1"
+)
+
+# KEY=VALUE. Changes the configuration in Patroni's store, for which no Patroni needs to run.
+major_configure() { patroni_ctl_with_store edit-config --force --quiet "--set=$1"; }
+
+# Without the pause, stopping the primary would cause a failover. Each member is asked, because one that has not
+# noticed it would still take over.
+major_pause() {
+  major_read
+  patroni_leads || die "This node is no longer the primary."
+  major_make_folder "$work"
+  major_create_cluster "$staged" "$new_bin"
+  major_configure pause=true
+  for url in $(patroni_members | cut -d ' ' -f 3); do
+    major_await 60 "$url to pause" major_is_paused "$url"
+  done
+  # Patroni takes its configuration from this file once its store is empty.
+  major_await 60 "Patroni to save its configuration" grep -q '"pause": true' "$old_data/patroni.dynamic.json"
+  patroni_leads || die "This node is no longer the primary."
+  postgres_checkpoint
+}
+
+# URL
+major_is_paused() { patroni_api --url "$1/patroni" | grep -q '"pause": true'; }
+
+# The replica's PostgreSQL keeps running, because only then does it receive the primary's last records.
+major_detach() {
+  major_read
+  patroni_status patroni.version >"$state/patroni-version"
+  major_fence
+}
+
+# Prints the address at which the primary can ask this replica.
+major_mark_kept() {
+  major_read
+  major_server_runs "$old_data" || die "PostgreSQL is not running, so this replica could not receive the last writes."
+  delay=$(postgres_query 'show recovery_min_apply_delay')
+  [ "$delay" = 0 ] || die "A delayed replica cannot be kept. Choose another one with the parameter keep."
+  major_mark kept "$old $(date +%s) $(cat "$state/patroni-version")"
+  postgres_member_addresses '' | sed -n 1p
+}
+
+major_pooler_pid() {
+  case $pooler in
+    '' | none) return 1 ;;
+  esac
+  (unit='' process_find pgbouncer)
+}
+
+# PgBouncer pauses on a signal, so that needs no password. A watcher resumes it as soon as the primary is back, and
+# also if the run should never get that far.
+major_pause_pooler() {
+  stop_seconds=30 outage_seconds=900
+  major_read
+  pooler_pid=$(major_pooler_pid) || return 0
+  systemctl stop "quorate-pooler-$unit" 2>/dev/null || true
+  # shellcheck disable=SC2016 # for the watcher's shell
+  systemd-run --quiet --collect --unit="quorate-pooler-$unit" --uid="$(stat -c %u "/proc/$pooler_pid")" sh -c '
+    timeout "$1" sh -c "while $3; do sleep 0.1; done" && timeout "$2" sh -c "until $3; do sleep 0.1; done"
+    kill -s USR2 "$4"' watcher "$stop_seconds" "$outage_seconds" \
+    "$new_bin/pg_isready -q -t 1 -h ${primary%:*} -p ${primary##*:}" "$pooler_pid"
+  kill -s USR1 "$pooler_pid"
+  echo "PgBouncer is paused, so its clients wait."
+}
+
+major_resume_pooler() {
+  systemctl stop "quorate-pooler-$unit" 2>/dev/null || true
+  pooler_pid=$(major_pooler_pid) || return 0
+  kill -s USR2 "$pooler_pid"
+  echo "PgBouncer is resumed."
+}
+
+# POSITION. Prints it as a number.
+major_position() { echo $(((0x${1%/*} << 32) + 0x${1#*/})); }
+
+# HOST:PORT POSITION
+major_has_received() (
+  reply=$(postgres_ask_member "$1" replication true IDENTIFY_SYSTEM) || exit
+  received=$(printf '%s\n' "$reply" | cut -d '|' -f 3)
+  [ "$(major_position "$received")" -gt "$(major_position "$2")" ] || die "It has come to $received, not beyond $2."
+)
+
+# The outage begins here.
+major_stop_primary() {
+  stop_seconds=60
+  major_read
+  kept_address=$(printf %s "${all_kept_address-}" | cut -s -d ' ' -f 2)
+  patroni_leads || die "This node is no longer the primary."
+  major_is_paused "$endpoint" || die "Somebody has resumed Patroni."
+  [ -z "$kept_address" ] || major_has_received "$kept_address" 0/0 || die "The replica to keep cannot be asked."
+  postgres_checkpoint >/dev/null
+  major_fence
+  major_mark stopping
+  postgres_watch_stop major_stop_server "$old_data" "$stop_seconds"
+  [ "$(major_control "$old_data" 'Database cluster state')" = 'shut down' ] || die "PostgreSQL did not stop cleanly."
+  # pg_upgrade moves the checkpoint, so this is the only time to compare it.
+  [ -z "$kept_address" ] || major_await 20 "the kept replica to receive the last write" \
+    major_has_received "$kept_address" "$(major_control "$old_data" 'Latest checkpoint location')"
+}
+
+# Deletes all that Patroni's store has about the cluster, which includes the old system identifier.
+major_clear_store() (
+  scope=$(patroni_option scope)
+  # patronictl asks for the leader's name if the store still has one.
+  said=$(printf '%s\n' "$scope" 'Yes I am aware' "$1" | patroni_ctl_with_store remove "$scope" 2>&1) || die "$said"
+)
+
+# FOLDER. Without a standby, strict mode would block every write. major_restore_strict_mode turns it on again.
+major_relax_strict_mode() {
+  data=$1
+  major_is_strict || return 0
+  major_mark strict
+  cleanup_task "$state/strict" "Strict synchronous mode is off until a standby streams. Finish the upgrade."
+  sed -E -i 's/("synchronous_mode_strict": *)"?[A-Za-z1]+"?/\1false/' "$1/patroni.dynamic.json"
+}
+
+major_convert() {
+  major_read
+  major_is_marked stopping && ! major_is_marked started || die "The primary has not been stopped for this upgrade."
+  echo 'local all all trust' | major_run tee "$work/pg_hba.conf" >/dev/null
+  major_pg_upgrade "$old_data" "$staged" -o "-c config_file=$old_folder/postgresql.conf" \
+    -o "-c hba_file=$work/pg_hba.conf -c archive_mode=off -c synchronous_standby_names="
+  rm -f "$staged/postgresql.conf" "$staged/pg_hba.conf" "$staged/pg_ident.conf"
+  major_carry_over "$old_data" "$staged"
+  major_relax_strict_mode "$staged"
+  major_create_new_folder
+  mv -T "$old_data" "$aside"
+  major_make_parent "$new_data"
+  mv -T "$staged" "$new_data"
+  sync -f "$new_data"
+  major_point_patroni_at new
+  major_clear_store "$member_name"
+}
+
+# FOLDER. Debian's tools list the clusters as any user.
+major_make_parent() { [ -d "${1%/*}" ] || install -d -o "$owner" -g "$(id -g "$owner")" -m 755 "${1%/*}"; }
+
+# pg_upgrade has put the new log into the data folder. It goes where the old one was, which is useless now.
+major_move_log() (
+  [ -L "$aside/pg_wal" ] && [ ! -L "$new_data/pg_wal" ] || exit 0
+  place=$(realpath "$aside/pg_wal")
+  [ -d "$new_data/pg_wal.inside" ] || mv -T "$new_data/pg_wal" "$new_data/pg_wal.inside"
+  major_empty "$place"
+  cp -a "$new_data/pg_wal.inside/." "$place"
+  sync -f "$place"
+  major_run ln -s "$place" "$new_data/pg_wal"
+  rm -r "$new_data/pg_wal.inside"
+)
+
+# While it is paused, Patroni starts PostgreSQL only on request, and then in the role that the data folder has.
+major_start_server() {
+  major_start_patroni
+  major_await 300 "PostgreSQL to start" major_server_starts
+}
+
+major_server_starts() { patroni_api -f -o /dev/null --url "$endpoint/health" || major_post restart; }
+
+# The others may start only once the store has the pause and the leader again.
+major_await_leader() {
+  major_await 120 "Patroni to take the leader lock" patroni_leads
+  major_await 60 "Patroni to restore its configuration" patroni_api -f --url "$endpoint/config"
+}
+
+# The point of no return. The outage ends here.
+major_start_new() {
+  major_read
+  [ "$(cat "$new_data/PG_VERSION")" = "$new" ] || die "$new_data is not converted."
+  major_mark started
+  rm -f "$aside/global/pg_control.old" "$state/rehearsed"
+  major_move_log
+  major_leave_tasks "$new"
+  major_mark statistics
+  cleanup_task "$state/statistics" "Queries are slow without statistics. Run vacuumdb --all --analyze-in-stages."
+  major_start_server
+  major_await_leader
+}
+
+# VERSION. Quorate cannot tell when these tasks are done, so each ends with the removal of a file.
+major_leave_tasks() (
+  due=$QUORATE_DIR/due-$unit
+  mkdir -p "$due"
+  touch "$due/backup"
+  cleanup_task "$due/backup" "Take a new full backup of PostgreSQL $1. Then delete $due/backup."
+  grep -qsE "^archive_mode *= *'?(on|always|true|yes)" "$new_folder"/postgresql*.conf "$new_data"/postgresql*.conf ||
+    exit 0
+  touch "$due/archive"
+  cleanup_task "$due/archive" "Give PostgreSQL $1 its own place in the WAL archive (pgBackRest: correct pg1-path \
+and run stanza-upgrade), or the log may fill the disk. Then delete $due/archive."
+)
+
+# The last record that the replica has received says from when a rollback loses writes.
+major_keep() {
+  major_read
+  since=$(find "$old_data/pg_wal/" -maxdepth 1 -type f -printf '%T@\n' | sort -n | tail -n 1)
+  major_mark kept "$old ${since%.*} $(cat "$state/patroni-version")"
+  major_stop_server "$old_data" 600
+}
+
+major_resume_patroni() {
+  major_read
+  major_configure pause=
+}
+
+# TARGET for default_statistics_target, or nothing for the usual one. Unlike vacuumdb, ANALYZE includes the parents of
+# partitioned tables.
+major_analyse() (
+  hours=24
+  major_read
+  databases=$(postgres_query 'select datname from pg_database where datallowconn')
+  printf '%s\n' "$databases" | while IFS= read -r database; do
+    postgres_query "set synchronous_commit = local; set default_transaction_read_only = off; commit;
+      set default_statistics_target = ${1:-default}; analyze" $((hours * 3600)) "$database" 2>/dev/null ||
+      die "The statistics of $database could not be collected."
+  done
+  [ -n "${1-}" ] || rm -f "$state/statistics"
+)
+
+# ------------------------------------------------------------------------------------------------------------ undoing
+
+# Leaves the old cluster ready to start, however far major_convert has come.
+major_release_old_cluster() {
+  major_stop_server "$staged" 60 immediate
+  if [ -d "$aside" ]; then
+    rm -rf "$new_data"
+    mv -T "$aside" "$old_data"
+  fi
+  major_stop_server "$old_data" 10 || major_stop_server "$old_data" 60 immediate
+  [ ! -e "$old_data/global/pg_control.old" ] || mv "$old_data/global/pg_control.old" "$old_data/global/pg_control"
+  rm -rf "$old_data"/pg_tblspc/*/"PG_${new}_"* "$state/strict"
+  major_remove_folder new
+  sync -f "$old_data"
+  major_point_patroni_at old
+  rm "$state/stopping"
+  sync "$state"
+}
+
+major_undo_primary() {
+  major_read
+  ! major_is_marked started || die "PostgreSQL $new may have written to the linked files, so $old must not start."
+  ! major_is_marked stopping || major_release_old_cluster
+  major_read
+  major_start_server
+  major_await_leader
+  echo "PostgreSQL $old is running again."
+}
+
+# A node that was only fenced takes part again as it was.
+major_rejoin() {
+  major_read
+  rm -f "$state/kept"
+  major_start_patroni
+}
+
+major_undo_pause() {
+  major_resume_patroni
+  rm -rf "$staged" "$work"
+}

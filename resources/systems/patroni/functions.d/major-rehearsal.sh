@@ -1,0 +1,219 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# A major upgrade of PostgreSQL: installing the new version beside the old one, and trying it on a copy of the schema.
+# Nothing here changes the running database.
+# shellcheck shell=sh disable=SC2154,SC2034,SC2030,SC2031,SC2015
+
+# NAME… Prints the names of the same packages for the version $new. Red Hat's own have one name for all versions.
+major_package_names() {
+  printf '%s\n' "$@" | sed -En "s/^(postgresql.*-|postgresql|.*_)$old(-.*)?\$/\\1$new\\2/p"
+}
+
+# Prints the newer major versions that this host can install.
+major_versions_offered() (
+  versions_ahead=10
+  server=$(postgres_package 2>/dev/null) && patroni_read || exit 0
+  old=$(cat "$data/PG_VERSION")
+  names=$(for new in $(seq $((old + 1)) $((old + versions_ahead))); do major_package_names "$server"; done)
+  # shellcheck disable=SC2086 # names of packages
+  [ -z "$names" ] || packages_offered $names 2>/dev/null | sed -E 's/[^0-9]*([0-9]+).*/\1/'
+)
+
+# Installs the new version of the server and of each extension that has one. The checks find what is still missing.
+major_install() (
+  installed=$(packages_installed)
+  # shellcheck disable=SC2086 # names of packages
+  lacking=$(major_package_names $installed | grep -vxFe "$installed") || exit 0
+  # shellcheck disable=SC2086
+  wanted=$(packages_offered $lacking)
+  [ -n "$wanted" ] || exit 0
+  # Debian's package would otherwise create and start a cluster of its own.
+  if [ -d /etc/postgresql-common ]; then
+    no_cluster=/etc/postgresql-common/createcluster.d/zz-quorate.conf
+    trap 'rm -f "$no_cluster"' EXIT
+    mkdir -p "${no_cluster%/*}"
+    echo 'create_main_cluster = false' >"$no_cluster"
+  fi
+  # shellcheck disable=SC2086
+  packages_add $wanted
+)
+
+major_prepare() {
+  [ "$installed_by" != container ] || die "Quorate does not upgrade PostgreSQL in a container."
+  patroni_read || die "$config_file names no data folder that contains a database."
+  reason=$(major_unsupported)
+  [ -z "$reason" ] || die "$reason"
+  major_locate_state
+  if major_is_fenced || major_is_marked started; then
+    die "An earlier major upgrade has not ended on this host. Finish it or roll it back first."
+  fi
+  major_choose_layout
+  [ "$new" -gt "$old" ] || die "PostgreSQL $old is installed, so $new is no newer major version."
+  [ "$new_bin" != "$old_bin" ] ||
+    die "Two versions cannot be installed side by side in $old_bin. Use the packages of Debian or of PGDG."
+  major_install
+  [ -x "$new_bin/pg_upgrade" ] || die "This host's repositories do not offer PostgreSQL $new."
+  need_tools "$new_bin/pg_upgrade" "$new_bin/pg_basebackup" "$new_bin/psql"
+  rm -rf "$state"
+  mkdir -p "$state"
+  major_save_layout
+}
+
+# Records what a new cluster must have in common with the running one: initdb's options, and the few settings that the
+# schema needs. The other settings could make a trial reach the real archive, log or data.
+major_describe_cluster() {
+  options=$(postgres_rows "select unnest(array['--username=' || pg_get_userbyid(10),
+      '--encoding=' || pg_encoding_to_char(encoding), '--lc-collate=' || datcollate, '--lc-ctype=' || datctype,
+      '--wal-segsize=' || (select setting::int / 1048576 from pg_settings where name = 'wal_segment_size'),
+      case when current_setting('data_checksums')::bool then '--data-checksums'
+        when $new >= 18 then '--no-data-checksums' end,
+      case when current_setting('data_directory_mode') = '0750' then '--allow-group-access' end,
+      case provider when 'i' then '--locale-provider=icu' when 'b' then '--locale-provider=builtin' end,
+      case provider when 'i' then '--icu-locale=' when 'b' then '--builtin-locale=' end || locale])
+    from pg_database d, to_jsonb(d) fields, lateral (select fields ->> 'datlocprovider',
+      coalesce(fields ->> 'datlocale', fields ->> 'daticulocale')) own (provider, locale)
+    where datname = 'template0'")
+  major_mark initdb-options "$(printf '%s\n' "$options" | grep .)"
+  settings=$(postgres_rows "select format('%s = %L', name, setting) from pg_settings
+    where name in ('shared_preload_libraries', 'max_connections', 'max_locks_per_transaction', 'wal_level',
+      'max_prepared_transactions', 'max_replication_slots', 'max_worker_processes', 'track_commit_timestamp')
+    or name like '%.%' and source = 'configuration file'")
+  major_mark settings "$settings"
+}
+
+# FOLDER PROGRAMS. Creates an empty cluster that pg_upgrade accepts beside the running one.
+major_create_cluster() (
+  rm -rf "$1"
+  major_make_folder "$1"
+  set -f
+  IFS='
+'
+  # shellcheck disable=SC2046 # one option a line
+  said=$(major_run "$2/initdb" --no-sync --auth=trust -D "$1" $(cat "$state/initdb-options") 2>&1) || die "$said"
+  major_run tee -a "$1/postgresql.conf" <"$state/settings" >/dev/null
+)
+
+# FROM TO OPTION… The servers listen only on a socket in $work, to which nobody else has access.
+major_pg_upgrade() (
+  from=$1 to=$2
+  shift 2
+  cd "$work" || exit
+  said=$(run_as "$owner" "$new_bin/pg_upgrade" --link --jobs "$(nproc)" -b "$old_bin" -d "$from" -D "$to" \
+    --username "$(major_install_user)" "$@" 2>&1) && exit
+  printf '%s\n' "$said" | grep . | tail -n 12
+  # The reason for a failed check or restore is only in these files.
+  find "$work" "$to/pg_upgrade_output.d" -maxdepth 3 -type f \( -name '*.txt' -o -name 'pg_upgrade_*.log' \) \
+    -exec grep -hE -m 3 -A 1 '(ERROR|FATAL): |^In database' {} + 2>/dev/null | head -n 12
+  die "pg_upgrade has failed."
+)
+
+major_install_user() { sed -n 's/^--username=//p' "$state/initdb-options"; }
+
+# PROGRAM ARGUMENT… Runs a client against the trial's server.
+major_ask_trial() (
+  client=$1
+  shift
+  major_run "$old_bin/$client" -h "$work" -p "$trial_port" -U "$(major_install_user)" "$@"
+)
+
+major_copy_schema() (
+  lock_seconds=60
+  major_run "$old_bin/pg_ctl" -s -D "$work/old" -l "$work/old.log" \
+    -o "-p $trial_port -k $work -c listen_addresses= -c fsync=off" start || die "$(tail "$work/old.log")"
+  (
+    postgres_sign_in
+    major_run "$old_bin/pg_dumpall" -w -h "$host" -p "$number" --schema-only --no-tablespaces --no-subscriptions \
+      --no-role-passwords --lock-wait-timeout "${lock_seconds}s" -f "$work/schema.sql"
+  )
+  user=$(major_install_user)
+  major_run grep -vxF -e "CREATE ROLE $user;" -e "CREATE ROLE \"$user\";" "$work/schema.sql" |
+    major_ask_trial psql -Xq -v ON_ERROR_STOP=1 -d postgres >/dev/null || die "The schema could not be copied."
+  major_stop_server "$work/old" 60
+)
+
+# pg_upgrade's own checks see things that a copy of the schema lacks. They need the running server's socket.
+major_check_running_server() (
+  major_create_cluster "$work/new" "$new_bin"
+  postgres_sign_in
+  said=$(major_pg_upgrade "$old_data" "$work/new" --check -p "$number" --socketdir "$socket" 2>&1) && exit
+  case $said in
+    *'connection to server'* | *'could not connect'*)
+      echo "pg_upgrade could not sign in to the running server, so only the copy of the schema was checked."
+      ;;
+    *) die "$said" ;;
+  esac
+)
+
+# Prints the settings whose default changes, unless the operator has set them.
+major_changed_defaults() (
+  names=$(postgres_rows "select name from pg_settings where source <> 'default'")
+  {
+    printf '%s\n' "$names" =
+    major_run "$old_bin/postgres" --describe-config
+    echo '='
+    major_run "$new_bin/postgres" --describe-config
+  } | awk -F '\t' '
+    $0 == "=" { part++; next }
+    part == 0 { is_set[$1] }
+    part == 1 { before[$1] = $5 }
+    part == 2 && ($1 in before) && before[$1] != $5 && $2 != "internal" && !($1 in is_set) {
+      printf "%s%s (%s to %s)", (count++ ? ", " : ""), $1, before[$1], $5
+    }'
+)
+
+# SECONDS that pg_upgrade took on the copy. Prints what to expect.
+major_forecast() (
+  # Stopping and starting the primary, and the time between the steps.
+  fixed_seconds=3
+  large_objects_a_second=2000
+  copied_bytes_a_second=100000000
+  objects=$(major_rows_everywhere 'select count(*) from pg_largeobject_metadata')
+  bytes=$(postgres_query 'select sum(pg_database_size(oid)) from pg_database' 300)
+  printf '%s\n' "$objects" | awk -v trial="$1" -v fixed="$fixed_seconds" -v pace="$large_objects_a_second" \
+    -v bytes="$bytes" -v speed="$copied_bytes_a_second" -v members="$members" '
+    function time(seconds) {
+      return seconds < 120 ? sprintf("%d s", seconds + 0.5) : sprintf("%d min", seconds / 60 + 1)
+    }
+    { objects += $1 }
+    END {
+      printf "about %s", time(trial + fixed + objects / pace)
+      if (members > 1) printf ", and then %s without a standby if it is copied at %d MB/s",
+        time(10 + bytes / speed), speed / 1000000
+      print ""
+    }'
+)
+
+major_end_trial() {
+  for cluster in "$work/old" "$work/new"; do
+    major_stop_server "$cluster" 60 immediate
+  done
+  rm -rf "$work"
+}
+
+# Really upgrades a copy of the schema. Unlike pg_upgrade --check, that finds what cannot be restored, and takes
+# about as long as the real thing.
+major_rehearse() {
+  trial_port=50433
+  major_read
+  patroni_leads || die "This node is no longer the primary."
+  releases=$(printf '%s\n' "${all_release-}" | awk 'NF { print $2 }' | sort -u | xargs)
+  [ "$releases" = "${releases% *}" ] || die "The hosts have different releases of PostgreSQL $new: $releases."
+  major_end_trial
+  trap major_end_trial EXIT
+  major_make_folder "$work"
+  major_describe_cluster
+  major_create_cluster "$work/old" "$old_bin"
+  major_copy_schema
+  major_create_cluster "$work/new" "$new_bin"
+  read -r began _ </proc/uptime
+  major_pg_upgrade "$work/old" "$work/new"
+  read -r ended _ </proc/uptime
+  seconds=$(awk "BEGIN { printf \"%.1f\", $ended - $began }")
+  echo "pg_upgrade took $seconds s on a copy of the schema."
+  major_check_running_server
+  defaults=$(major_changed_defaults)
+  major_mark defaults "$defaults"
+  [ -z "$defaults" ] || echo "These defaults change: $defaults."
+  forecast=$(major_forecast "$seconds")
+  major_mark rehearsed "$new $(date +%s) $forecast"
+  echo "Expected outage: $forecast"
+}
