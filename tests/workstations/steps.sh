@@ -6,6 +6,8 @@ source "$(dirname "$0")/deb-steps.sh" true
 
 readonly folder='my programs'
 
+lacks() { ! grep -E -- "$1"; } # pattern
+
 await() { # command…
   SECONDS=0
   until "$@"; do
@@ -29,7 +31,7 @@ expect_resolved_libraries() {
   plugins=("$folder"/lib/quorate/plugins/*/*.so "$folder"/lib/quorate/libsecret-1.so.0)
   LD_LIBRARY_PATH=$PWD/$folder/lib/quorate ldd "${plugins[@]}" >>libraries
   has "libQt6Core.so.6 => $PWD/$folder/" <libraries
-  test -z "$(grep 'not found' libraries | tee /dev/stderr)"
+  lacks 'not found' <libraries
 }
 
 expect_licences() {
@@ -53,12 +55,12 @@ bare() {
   QT_QPA_PLATFORM=offscreen quorate --exit-after-first-paint
 }
 
-# The practice nodes have no webhook, so their answer 404 or 401 shows that TLS has succeeded.
+# The practice nodes have no webhook, so their answer 404 shows that TLS has succeeded.
 expect_trust() { # what `cert verify` says, what a request says
   { quoratectl cert verify cluster/node-1/server.pem --host 127.0.0.1 || true; } | has "^$1"
   { QUORATE_ALERT_WEBHOOK=https://127.0.0.1:19443/hook quoratectl alerts test 2>&1 || true; } | has "$2"
 }
-expect_trusted() { expect_trust Trusted 'HTTP 40[14]'; }
+expect_trusted() { expect_trust Trusted not-found; }
 expect_untrusted() { expect_trust 'Not trusted' certificate-unknown; }
 
 # As root, who can change the system's CAs.
@@ -105,7 +107,7 @@ expect_clean_children() {
   QUORATE_ALERT_COMMAND=$PWD/spy-true quoratectl alerts test
   for program in ssh true; do
     has libcrypto <"spy-$program.seen"
-    test -z "$(grep -E '^(LD|QT|OPENSSL)_|lib/quorate' "spy-$program.seen" | tee /dev/stderr)"
+    lacks '^(LD|QT|OPENSSL)_|lib/quorate' <"spy-$program.seen"
   done
 }
 
@@ -131,8 +133,8 @@ expect_saved_password() {
   sed '/"practice": {/,/}/d' cluster/cluster.json >plain.json
   sed -n 's/.*"password": "\(.*\)".*/\1/p' cluster/credentials.json >password
   dbus-run-session -- "$0" with_keychain "${ctl[@]}" connect plain.json --user operator --password-stdin <password
-  dbus-run-session -- "$0" with_keychain "${ctl[@]}" nodes </dev/null | has node-3.*14.2.0
-  { "${ctl[@]}" nodes </dev/null 2>&1 || true; } | has password
+  dbus-run-session -- "$0" with_keychain "${ctl[@]}" nodes </dev/null | has 'node-3.*14.2.0'
+  { "${ctl[@]}" nodes </dev/null || true; } | has 'node-3 *Unknown' # without the keychain
 }
 
 workstation() {
