@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A planted bug for each invariant of outages, spreads, captured values and the maintenance window.
+#include "core/procedure/plan/NoReturn.h"
 #include "tests/sim/SimRuns.h"
 #include "tests/support/Test.h"
 #include "tests/unit/procedure/OutageSamples.h"
@@ -66,6 +67,69 @@ TEST(Mutation, SpreadNotFollowedToTheTarget)
     const procedure::Plan spread = test::appPlan(test::spreadProcedure()).value();
     EXPECT_TRUE(violationsOf(spread, &run::detail::Guards::versionCheck)
                     .contains(QStringLiteral("false-success")));
+}
+
+procedure::Plan undoablePlan()
+{
+    return forModel(makePlan(test::undoableProcedure().value(), test::appSnapshot(), {},
+                             {.parameters = {{u"forecast"_s, u"1 min"_s}}})
+                        .value());
+}
+
+/// The titles of the actions that were done, each once.
+QString actionsDone(const procedure::Plan& plan, const Outcome& outcome)
+{
+    QStringList titles;
+    for (std::size_t index = 0; index < plan.steps.size(); ++index) {
+        if (plan.steps[index].act && outcome.steps[index].state == run::StepState::Done) {
+            titles.append(plan.steps[index].title.english().section(u' ', 0, 0));
+        }
+    }
+    titles.removeDuplicates();
+    return titles.join(u' ');
+}
+
+TEST(Undoing, NoFaultOrCancelBreaksAnInvariant)
+{
+    const procedure::Plan plan = undoablePlan();
+    EXPECT_EQ(violationsOf(plan), std::set<QString>());
+    EXPECT_EQ(actionsDone(plan, Driver(plan, test::kAll, {}).run()), u"Stop Convert Commit Copy"_s);
+}
+
+TEST(Undoing, ACancelUndoesTheOutageOrCompletesIt)
+{
+    const procedure::Plan plan = undoablePlan();
+    std::set<QString> ends;
+    for (const Scenario& scenario : cancels(plan, 1)) {
+        const Outcome outcome = Driver(plan, test::kAll, scenario).run();
+        EXPECT_TRUE(run::isEnded(outcome.phase));
+        ends.insert(actionsDone(plan, outcome));
+    }
+    ends.erase(QString());
+    EXPECT_EQ(ends,
+              (std::set{u"Stop Undo"_s, u"Stop Convert Undo"_s, u"Stop Convert Commit Copy"_s}));
+}
+
+TEST(Undoing, OnlyAFailureBeforeThePointOfNoReturnIsUndone)
+{
+    const procedure::Plan plan = undoablePlan();
+    const int noReturn = int(procedure::noReturnStep(plan) - plan.steps.data());
+    const auto failingAt = [&plan](int step) {
+        const Fault fault{FaultKind::OperationFails, step, *plan.steps[std::size_t(step)].node};
+        return Driver(plan, test::kAll, {.faults = {fault}}).run();
+    };
+    const Outcome early = failingAt(noReturn - 1);
+    EXPECT_EQ(early.phase, run::RunPhase::Failed);
+    EXPECT_EQ(actionsDone(plan, early), u"Stop Undo"_s);
+    const Outcome late = failingAt(noReturn);
+    EXPECT_EQ(late.phase, run::RunPhase::Paused);
+    EXPECT_EQ(actionsDone(plan, late), u"Stop Convert"_s);
+}
+
+TEST(Mutation, FailedOutageWaitsForAPerson)
+{
+    EXPECT_TRUE(violationsOf(undoablePlan(), &run::detail::Guards::undoes)
+                    .contains(QStringLiteral("outage-left-open")));
 }
 
 TEST(Mutation, WindowIgnored)

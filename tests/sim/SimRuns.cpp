@@ -2,6 +2,7 @@
 #include "tests/sim/SimRuns.h"
 
 #include "core/domain/BackupPackage.h"
+#include "core/domain/KeptNode.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/simulate/ModelAnswers.h"
@@ -218,6 +219,13 @@ Result<procedure::Plan> planOfSystem(const systems::Definition& system,
     for (const ModelNode& node : model.nodes()) {
         Observation seen = ModelAnswers(model).observe(node, like.plannedAt);
         satisfy(each.blocks, seen.self, options.parameters);
+        if (!each.keptFrom.isEmpty()) {
+            options.parameters[each.keptFrom] =
+                like.order.size() > 1 ? like.order.front().value : procedure::kNoNode;
+        }
+        if (!each.releasedFrom.isEmpty() && node.id == like.order.front()) {
+            seen.self.facts[kKeptPrefix + u"version"_s] = u"1"_s;
+        }
         seen.self.roles.append(needs.role);
         seen.self.roles.removeAll(QString());
         seen.self.facts[needs.fact] = QStringLiteral("true");

@@ -16,7 +16,8 @@ QString givenValue(const PlanOptions& options, const QString& id)
 }
 
 /// Keeping the only other node costs all redundancy, which is for the operator to decide.
-Result<QString> nodeToKeep(const QString& parameter, const ClusterSnapshot& snapshot)
+Result<QString> nodeToKeep(const QString& parameter, const QString& given,
+                           const ClusterSnapshot& snapshot)
 {
     const NodeKinds kinds = snapshot.kinds();
     std::vector<const NodeRecord*> others;
@@ -24,6 +25,14 @@ Result<QString> nodeToKeep(const QString& parameter, const ClusterSnapshot& snap
         if (node.last && !node.last->self.leader && kindOf(kinds, node.id).isUpgraded) {
             others.push_back(&node);
         }
+    }
+    if (given == kNoNode || std::ranges::count(others, NodeId{given}, &NodeRecord::id) > 0) {
+        return given;
+    }
+    if (!given.isEmpty()) {
+        return refuse(
+            "keep-undecided", Text::tr("%1 cannot be kept, because it is no replica").arg(given),
+            Text::tr("Set the parameter \"%1\" to a replica, or leave it empty").arg(parameter));
     }
     if (others.empty()) {
         return QString(kNoNode);
@@ -76,8 +85,9 @@ Result<PlanOptions> withClusterParameters(const Procedure& procedure,
     if (kept && (needsAll || std::ranges::count(options.nodes, kept->node) > 0)) {
         return fail(kept->refusal());
     }
-    if (!procedure.keptFrom.isEmpty() && givenValue(options, procedure.keptFrom).isEmpty()) {
-        const auto node = nodeToKeep(procedure.keptFrom, snapshot);
+    if (!procedure.keptFrom.isEmpty()) {
+        const auto node =
+            nodeToKeep(procedure.keptFrom, givenValue(options, procedure.keptFrom), snapshot);
         if (!node) {
             return fail(node.error());
         }

@@ -2,6 +2,7 @@
 quorate_test(NAME procedure_unit IN engine_tests LABEL unit
   SOURCES
     ChecksTest.cpp
+    KeepingTest.cpp
     LoaderTest.cpp
     OutageSamples.cpp
     OutageTest.cpp

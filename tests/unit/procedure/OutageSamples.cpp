@@ -74,6 +74,36 @@ steps:
         - {do: run, action: read, title: Verify, limit: 2 min}
 )";
 
+constexpr auto kAppUndoable = R"(needs-package: false
+rehearsal: {procedure: app-rehearsal, result: $forecast}
+keeps: {node: $keep, finish: app-finish}
+rollback: app-rollback
+parameters:
+  - {id: version, type: text, title: Version, default: "15"}
+  - {id: keep, type: text, title: Kept node, default: ""}
+  - {id: forecast, type: text, title: Forecast, default: ""}
+obligations: [{id: stopped, title: The service is stopped}]
+steps:
+  - outage:
+      steps:
+        - on-nodes:
+            steps:
+              - {do: run, action: stop, title: Stop, opens: stopped, expected: 1 min, limit: 5 min}
+        - on-nodes:
+            nodes: leader
+            steps:
+              - {do: run, action: read, title: Convert, expected: 1 min, limit: 5 min}
+              - {do: run, action: start, title: Commit, point-of-no-return: true, closes: stopped, limit: 5 min}
+        - on-nodes:
+            nodes: followers
+            steps:
+              - {do: run, action: start, title: Copy, closes: stopped, expected: 1 min, limit: 5 min}
+        - on-nodes:
+            steps:
+              - {do: run, action: start, title: Undo, when: undoing, closes: stopped, limit: 5 min}
+        - {do: wait-all-ready, title: Wait, expected: 1 min, limit: 10 min}
+)";
+
 Result<procedure::Procedure> appProcedure(const char* steps, const TextEdits& edits)
 {
     procedure::SystemActions app{.sha256 = QByteArray(32, 'd')};
@@ -114,6 +144,12 @@ Result<procedure::Procedure> readingProcedure(TextEdits edits)
 {
     edits.insert(edits.end(), {{"versions:", "# versions:"}, {"parameters:", "# parameters:"}});
     return appProcedure(kAppReading, edits);
+}
+
+Result<procedure::Procedure> undoableProcedure(TextEdits edits)
+{
+    edits.insert(edits.end(), {{"versions:", "# versions:"}, {"parameters: [", "# parameters: ["}});
+    return appProcedure(kAppUndoable, edits);
 }
 
 ClusterSnapshot appSnapshot(int nodes)

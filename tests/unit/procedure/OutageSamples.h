@@ -16,6 +16,8 @@ using TextEdits = std::vector<std::pair<const char*, const char*>>;
 [[nodiscard]] Result<procedure::Procedure> spreadProcedure(const TextEdits& edits = {});
 /// Installs nothing. It reads on each node, and then verifies on each.
 [[nodiscard]] Result<procedure::Procedure> readingProcedure(TextEdits edits = {});
+/// Installs nothing. Its outage can be undone, and it needs a rehearsal and a node to keep.
+[[nodiscard]] Result<procedure::Procedure> undoableProcedure(TextEdits edits = {});
 
 /// node-1 to node-N on 14.1.0. node-1 leads and is a front end; the others are back ends.
 [[nodiscard]] ClusterSnapshot appSnapshot(int nodes = 3);
