@@ -167,22 +167,135 @@ case_ways_back() {
   expect_whole 17
 }
 
+# ---------------------------------------------------------------------------------------------------- what is foreseen
+
+rehearsal_finds() { # patterns…
+  local pattern
+  exits 1 ctl "${to_17[@]}" --rehearse
+  for pattern; do expect_output "$pattern"; done
+  exits 1 ctl run cancel
+}
+
+# Each of these would make pg_upgrade or the new version fail during the outage.
+finds_what_would_fail() {
+  on_each "$hosts" 'cp /usr/lib/postgresql/15/lib/moddatetime.so /usr/lib/postgresql/15/lib/own.so'
+  ask "$primary" "create function stamp() returns trigger as '\$libdir/own', 'moddatetime' language c" template1
+  sql "$primary" >/dev/null <<'SQL'
+alter system set old_snapshot_threshold = -1;
+create database closed template template0 allow_connections false;
+SQL
+  rehearsal_finds 'the library own in template1' old_snapshot_threshold 'cannot to these: closed'
+  ask "$primary" 'drop function stamp' template1
+  sql "$primary" <<'SQL'
+alter system reset old_snapshot_threshold;
+drop database closed;
+create view checkpoints as select checkpoints_timed from pg_stat_bgwriter;
+SQL
+  rehearsal_finds 'column .*checkpoints_timed.* does not exist'
+  ask "$primary" 'drop view checkpoints'
+}
+
+# The new version then shows that each warning was true.
+names_what_is_lost() {
+  local check accepted=()
+  sql "$primary" >/dev/null <<'SQL'
+select pg_create_physical_replication_slot('archiver');
+select pg_replication_origin_create('importer');
+create function pg_catalog.own() returns int return 1;
+SQL
+  on "$primary" "sed -i '1i # Ansible managed' /etc/patroni/config.yml"
+  exits 1 upgrade ctl
+  for check in slots-lost subscriptions-lost objects-lost managed-configuration; do
+    expect_output "$check"
+    accepted+=(--accept "$check")
+  done
+  expect_whole 15
+  upgrade ctl --param keep=none "${accepted[@]}"
+  expect_whole 17
+  expect_no_old_data
+  expect_equal "what was to be lost" "$(ask "$primary" "select (select count(*) from pg_replication_slots where slot_name = 'archiver'),
+    (select count(*) from pg_replication_origin), to_regproc('own')")" '0|0|'
+}
+
+case_foreseen() {
+  start_old 3 plain
+  configure -s 'ignore_slots=[{name: archiver}]'
+  connect patroni
+  remember
+  part finds_what_would_fail
+  part names_what_is_lost
+}
+
+# ---------------------------------------------------------------------------------------------------- two nodes
+
+# The third host keeps only etcd. The others get a tablespace, a folder of its own for the log, and PgBouncer.
+start_pair() {
+  local host
+  start_old 3 plain
+  on "$kept" 'systemctl stop patroni; dpkg --purge --force-depends patroni >/dev/null 2>&1; rm -r /etc/patroni /var/lib/postgresql/pg'
+  on_each "$replica $primary" 'systemctl stop patroni'
+  for host in "$primary" "$replica"; do
+    lab install "$host" pgbouncer
+    lab run "$host" sh -es <<'SCRIPT'
+install -d -o postgres -g postgres /srv/pg /srv/pg/space
+mv /var/lib/postgresql/pg/pg_wal /srv/pg/wal
+ln -s /srv/pg/wal /var/lib/postgresql/pg/pg_wal
+printf '%s\n' '[databases]' 'postgres = host=127.0.0.1 user=postgres password=lab' '[pgbouncer]' 'listen_addr = 127.0.0.1' \
+  'auth_type = any' 'pool_mode = transaction' >/etc/pgbouncer/pgbouncer.ini
+systemctl restart pgbouncer patroni
+SCRIPT
+    await "host-$host to run" on "$host" 'curl -fs 127.0.0.1:8008/primary || curl -fs 127.0.0.1:8008/replica'
+  done
+  sql "$primary" <<'SQL'
+create tablespace space location '/srv/pg/space';
+alter table pgbench_accounts set tablespace space;
+SQL
+  configure -s synchronous_mode=true -s synchronous_mode_strict=true
+  await "a synchronous standby" on "$replica" 'curl -fs 127.0.0.1:8008/sync'
+}
+
+start_pooled_client() {
+  on "$primary" "systemd-run -q --unit=client sh -c 'while sleep 0.2; do psql -XAt -h 127.0.0.1 -p 6432 -U postgres -c \"select 1\"; done \
+    >/var/log/client 2>&1'"
+}
+
+case_two_nodes() {
+  start_pair
+  connect patroni --setting pooler=127.0.0.1:6432
+  hosts=$(printf '%s\n' "$primary" "$replica")
+  remember
+  ctl "${to_17[@]}" --rehearse
+  exits 1 upgrade ctl --accept synchronous-writes
+  expect_output 'keep=none'
+  start_pooled_client
+  part fails_after_linking --param "keep=host-$replica" --accept synchronous-writes
+  lab load
+  upgrade ctl --param "keep=host-$replica" --accept synchronous-writes
+  expect_kept
+  expect_no_lost_write
+  expect_equal "the answers to PgBouncer's client" "$(on "$primary" 'sort -u /var/log/client')" 1
+  finish
+  expect_whole 17
+  expect_no_old_data
+  expect_equal "the standby's mode" "$(ask "$primary" 'select sync_state from pg_stat_replication')" sync
+  on_each "$hosts" '[ "$(realpath /var/lib/postgresql/pg/pg_wal)" = /srv/pg/wal ] && ls -d /srv/pg/space/PG_17_*'
+}
+
 # ---------------------------------------------------------------------------------------------------- interruptions
 
 readonly steps_before_no_return=(pause detach mark_kept pause_pooler stop_primary convert)
-readonly steps_after_no_return=(start_new resume_pooler resume_patroni 'analyse 1' keep 'rebuild new' restore_strict_mode)
+readonly steps_after_no_return=(start_new resume_pooler resume_patroni analyse keep rebuild restore_strict_mode)
 
-# In this copy of the definition, a step can be held when it has done its work, but has not said so.
+# In this copy of the definition, a step can be held once, when it has done its work but has not said so.
 connect_with_holds() {
-  local definition step event
+  local definition step
   definition=$(copy_definition patroni)
   for step in "${steps_before_no_return[@]}" "${steps_after_no_return[@]}"; do
-    event=${step%% *}
-    sed -i "s/{run: major_$step\([,}]\)/{run: major_$step; lab_hold $event\1/" "$definition/system.yaml"
+    sed -Ei "s/\{run: major_$step( 1| new)?([,}])/{run: major_$step\1; lab_hold $step\2/" "$definition/system.yaml"
   done
   cat >>"$definition/functions.sh" <<'SCRIPT'
 lab_hold() {
-  [ -e "/run/hold-$1" ] || return 0
+  mv "/var/tmp/hold-$1" /run 2>/dev/null || return 0
   echo "$(date +%s.%N) $1 $(uname -n)" >>/var/log/trace
   while [ -e "/run/hold-$1" ]; do sleep 0.1; done
 }
@@ -192,39 +305,62 @@ SCRIPT
 
 hold_steps() { # steps…
   forget_events
-  on_each "$hosts" "cd /run; touch $(printf 'hold-%s ' "${@%% *}")"
+  on_each "$hosts" "cd /var/tmp; touch $(printf 'hold-%s ' "$@")"
+}
+release_step() { on_each "$hosts" "rm -f /var/tmp/hold-$1 /run/hold-$1"; }
+
+# Suspends a program in the middle of its work, as soon as a file exists. That is an event with the program's name.
+suspend_at() { # host program file
+  lab run "$1" sh -ec 'cat >/run/suspend; systemd-run -q sh /run/suspend' <<SCRIPT
+until [ -e $3 ] && pkill -STOP -x $2; do sleep 0.01; done
+echo "\$(date +%s.%N) $2 \$(uname -n)" >>/var/log/trace
+SCRIPT
 }
 
 kill_driver_at() { # event
   await_event "$1"
   ctl_kill
-  exits 1 run_ctl_is_quiet
-  release "$1"
+  ctl status || true
+  expect_output 'run resume'
+  release_step "$1"
 }
-run_ctl_is_quiet() { ! run_ctl status 2>&1 | grep -E 'run resume'; }
 
+# The operator resumes a run that has stopped, and does nothing on the hosts.
 cut_power_at() { # event
   local host
+  await "the event '$1'" has_occurred_or_driver_ended "$1"
+  if ! has_occurred "$1"; then
+    ctl_wait || true
+    ctl_start run resume
+  fi
   await_event "$1"
   host=$(events "$1" | cut -d ' ' -f 1)
   note "power cut on host-$host"
   lab off "$host"
   lab on "$host"
-  release "$1"
+  release_step "$1"
 }
 
-# The operator does what the run asks for, and nothing on the hosts.
 drive_to_end() {
   ctl_wait || true
   [[ $(run_json | jq -r .phase) != paused ]] || ctl run resume || true
 }
 
-case_killed() {
-  local step steps=("${steps_before_no_return[@]}" "${steps_after_no_return[@]}")
-  start_old 3 plain
+start_with_holds() { # layout
+  start_old 3 "$1"
   connect_with_holds
   remember
   lab load
+}
+
+expect_no_harm() {
+  expect_no_lost_write
+  expect_no_match "two primaries" 'two primaries' lab/load.log
+}
+
+case_killed() {
+  local step steps=("${steps_before_no_return[@]}" "${steps_after_no_return[@]}")
+  start_with_holds plain
   hold_steps convert
   upgrade ctl_start
   kill_driver_at convert
@@ -235,57 +371,55 @@ case_killed() {
   hold_steps "${steps[@]}"
   upgrade ctl_start
   for step in "${steps[@]}"; do
-    kill_driver_at "${step%% *}"
+    kill_driver_at "$step"
     ctl_start run resume
   done
   ctl_wait
-  lab verdict --outage 180
+  expect_no_harm
   expect_kept
   finish
   expect_whole 17
 }
 
+# Whether the run finishes or returns depends on the step.
+survives_power_cut() { # event
+  upgrade ctl_start --param "keep=host-$kept"
+  cut_power_at "$1"
+  drive_to_end
+  if [[ $(run_json | jq -r .phase) == succeeded ]]; then
+    expect_kept
+    expect_no_harm
+    roll_back --accept writes-lost
+    lab load
+  fi
+  expect_whole 15
+  find_roles
+}
+
 case_power_cut_before_no_return() {
   local step
-  start_old 3 debian
-  connect_with_holds
-  remember
-  lab load
+  start_with_holds debian
+  suspend_at "$primary" pg_upgrade /var/lib/postgresql/15/main/global/pg_control.old
+  part survives_power_cut pg_upgrade
   for step in "${steps_before_no_return[@]}"; do
     hold_steps "$step"
-    upgrade ctl_start
-    cut_power_at "$step"
-    drive_to_end
-    if [[ $(run_json | jq -r .phase) == succeeded ]]; then
-      expect_no_lost_write
-      roll_back --accept writes-lost
-      lab load
-    fi
-    expect_whole 15
+    part survives_power_cut "$step"
   done
-  expect_no_lost_write
-  expect_no_match "two primaries" 'two primaries' lab/load.log
+  expect_no_harm
 }
 
 case_power_cut_after_no_return() {
-  local step
-  start_old 3 debian
-  connect_with_holds
-  remember
-  lab load
-  hold_steps start_new
-  upgrade ctl_start
-  set -- "${steps_after_no_return[@]%% *}"
-  while (($# > 0)); do
-    await_event "$1"
-    cut_power_at "$1"
-    shift
-    (($# == 0)) || hold "$1"
+  local event
+  start_with_holds debian
+  hold_steps "${steps_after_no_return[@]}"
+  suspend_at "$replica" pg_basebackup /var/lib/postgresql/17/main/base
+  upgrade ctl_start --param "keep=host-$kept"
+  for event in start_new resume_pooler resume_patroni analyse keep pg_basebackup rebuild restore_strict_mode; do
+    cut_power_at "$event"
   done
   drive_to_end
   expect_phase succeeded
-  expect_no_lost_write
-  expect_no_match "two primaries" 'two primaries' lab/load.log
+  expect_no_harm
   expect_kept
   finish
   expect_whole 17
