@@ -1451,6 +1451,10 @@
         <source>Month</source>
         <translation>Monat</translation>
     </message>
+    <message>
+        <source>Only to undo</source>
+        <translation>Nur zum Rückgängigmachen</translation>
+    </message>
 </context>
 <context>
     <name>Support</name>
@@ -26236,10 +26240,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Korrigieren Sie den Link oder den Eigentümer und die Berechtigungen</translation>
     </message>
     <message>
-        <source>is only for a repeatable shell script that leaves the node in service</source>
-        <translation>gilt nur für ein wiederholbares Shell-Skript, das den Knoten in Betrieb lässt</translation>
-    </message>
-    <message>
         <source>These settings are required: %1</source>
         <translation>Diese Einstellungen sind erforderlich: %1</translation>
     </message>
@@ -29245,6 +29245,550 @@ Weitere Hilfe
     <message>
         <source>Whether clients trust their chains is not verified</source>
         <translation>Ob Clients ihren Ketten vertrauen, ist nicht geprüft</translation>
+    </message>
+    <message>
+        <source>%1 has been kept on %2 for %3</source>
+        <translation>%1 wird seit %3 auf %2 zurückbehalten</translation>
+    </message>
+    <message>
+        <source>%1 is kept on %2 as the way back from an upgrade</source>
+        <translation>%1 wird als Rückweg aus einem Upgrade auf %2 zurückbehalten</translation>
+    </message>
+    <message>
+        <source>Finish that upgrade or roll it back first</source>
+        <translation>Schließen Sie zuerst dieses Upgrade ab, oder führen Sie ein Rollback aus</translation>
+    </message>
+    <message>
+        <source>requires &quot;rollback&quot;, which uses the kept node</source>
+        <translation>erfordert „rollback“, das den zurückbehaltenen Knoten verwendet</translation>
+    </message>
+    <message>
+        <source>is only for a step of an outage that closes a cleanup task, and stands after the step with &quot;point-of-no-return&quot;</source>
+        <translation>ist nur für einen Schritt einer Ausfallzeit zulässig, der eine Aufräumaufgabe schließt und nach dem Schritt mit „point-of-no-return“ steht</translation>
+    </message>
+    <message>
+        <source>%1 cannot be kept, because it is no replica</source>
+        <translation>%1 kann nicht zurückbehalten werden, weil es kein Replikat ist</translation>
+    </message>
+    <message>
+        <source>Set the parameter &quot;%1&quot; to a replica, or leave it empty</source>
+        <translation>Setzen Sie den Parameter „%1“ auf ein Replikat, oder lassen Sie ihn leer</translation>
+    </message>
+    <message>
+        <source>%1 is the only replica, so choose between a way back and redundancy</source>
+        <translation>%1 ist das einzige Replikat; wählen Sie daher zwischen Rückweg und Redundanz</translation>
+    </message>
+    <message>
+        <source>Set the parameter &quot;%1&quot; to %2 to keep it on the former version until you finish the upgrade, or to &quot;none&quot; to rebuild it at once</source>
+        <translation>Setzen Sie den Parameter „%1“ auf %2, um es bis zum Abschluss des Upgrades auf der bisherigen Version zu behalten, oder auf „none“, um es sofort neu aufzubauen</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; has not been rehearsed recently</source>
+        <translation>Für „%1“ gibt es keinen aktuellen Probelauf</translation>
+    </message>
+    <message>
+        <source>Choose Rehearse on the Upgrade tab, or add --rehearse to quoratectl upgrade</source>
+        <translation>Wählen Sie „Probelauf“ auf der Registerkarte „Upgrade“, oder ergänzen Sie quoratectl upgrade um --rehearse</translation>
+    </message>
+    <message>
+        <source>No node reports that an upgrade has kept it</source>
+        <translation>Kein Knoten meldet, dass ein Upgrade ihn zurückbehalten hat</translation>
+    </message>
+    <message>
+        <source>If one was kept, make sure that its host responds</source>
+        <translation>Falls einer zurückbehalten wurde, sorgen Sie dafür, dass sein Host antwortet</translation>
+    </message>
+    <message>
+        <source>%1 is left out, because it is kept on %2.</source>
+        <translation>%1 wird ausgelassen, weil es auf %2 zurückbehalten wird.</translation>
+    </message>
+    <message>
+        <source>Kept on %1</source>
+        <translation>Zurückbehalten auf %1</translation>
+    </message>
+    <message>
+        <source>The outage is being undone</source>
+        <translation>Die Änderungen der Ausfallzeit werden rückgängig gemacht</translation>
+    </message>
+    <message>
+        <source>Nothing needs to be undone</source>
+        <translation>Es muss nichts rückgängig gemacht werden</translation>
+    </message>
+    <message>
+        <source>%1 stays on %2 until you finish the upgrade or roll it back</source>
+        <translation>%1 bleibt auf %2, bis Sie das Upgrade abschließen oder ein Rollback ausführen</translation>
+    </message>
+    <message>
+        <source>The run has failed, and has returned the cluster to its state before the outage</source>
+        <translation>Der Lauf ist fehlgeschlagen und hat den Cluster in den Zustand vor der Ausfallzeit zurückversetzt</translation>
+    </message>
+    <message>
+        <source>The run will pause when the outage is over</source>
+        <translation>Der Lauf pausiert nach dem Ende der Ausfallzeit</translation>
+    </message>
+    <message>
+        <source>Undoing the outage</source>
+        <translation>Änderungen der Ausfallzeit werden rückgängig gemacht</translation>
+    </message>
+    <message>
+        <source>The cluster is back in its state before the outage</source>
+        <translation>Der Cluster ist wieder im Zustand vor der Ausfallzeit</translation>
+    </message>
+    <message>
+        <source>Quorate will let the current step end, and then return the cluster to its state before the outage</source>
+        <translation>Quorate lässt den aktuellen Schritt enden und versetzt den Cluster dann in den Zustand vor der Ausfallzeit zurück</translation>
+    </message>
+    <message>
+        <source>The point of no return has been passed, so Quorate will complete the outage&apos;s steps, and then stop</source>
+        <translation>Der Point of no Return ist überschritten; Quorate führt daher die Schritte der Ausfallzeit zu Ende und hält dann an</translation>
+    </message>
+    <message>
+        <source>Pause after the outage</source>
+        <translation>Nach der Ausfallzeit pausieren</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; has no rehearsal</source>
+        <translation>„%1“ hat keinen Probelauf</translation>
+    </message>
+    <message>
+        <source>To see its plan without starting it, leave out --yes</source>
+        <translation>Lassen Sie --yes weg, um den Plan zu sehen, ohne ihn zu starten</translation>
+    </message>
+    <message>
+        <source>No upgrade of this system keeps a node</source>
+        <translation>Kein Upgrade dieses Systems behält einen Knoten zurück</translation>
+    </message>
+    <message>
+        <source>Run %1 has left the cluster on its former version</source>
+        <translation>Lauf %1 hat den Cluster auf seiner bisherigen Version belassen</translation>
+    </message>
+    <message>
+        <source>Run %1 has not passed its point of no return</source>
+        <translation>Lauf %1 hat seinen Point of no Return nicht überschritten</translation>
+    </message>
+    <message>
+        <source>Cancel the run. It then returns to the former version, and loses no write</source>
+        <translation>Brechen Sie den Lauf ab. Er kehrt dann zur bisherigen Version zurück und verliert keinen Schreibvorgang</translation>
+    </message>
+    <message>
+        <source>No node is kept on the former version</source>
+        <translation>Kein Knoten wird auf der bisherigen Version zurückbehalten</translation>
+    </message>
+    <message>
+        <source>To go back, restore a backup</source>
+        <translation>Stellen Sie eine Sicherung wieder her, um zurückzukehren</translation>
+    </message>
+    <message>
+        <source>The run would both undo an outage and pass its point of no return</source>
+        <translation>Der Lauf würde eine Ausfallzeit rückgängig machen und zugleich ihren Point of no Return überschreiten</translation>
+    </message>
+    <message>
+        <source>The run would wait for an operator in an outage that it could undo</source>
+        <translation>Der Lauf würde in einer Ausfallzeit, die er rückgängig machen könnte, auf einen Operator warten</translation>
+    </message>
+    <message>
+        <source>is only for a repeatable shell script that neither installs, hands over nor backs up</source>
+        <translation>ist nur für ein wiederholbares Shell-Skript zulässig, das weder installiert noch übergibt oder sichert</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade once the new version has proved itself</source>
+        <translation>Schließen Sie das Upgrade ab, sobald sich die neue Version bewährt hat</translation>
+    </message>
+    <message>
+        <source>To finish the upgrade: quoratectl upgrade --finish. To go back: quoratectl rollback</source>
+        <translation>Upgrade abschließen: quoratectl upgrade --finish. Zurückkehren: quoratectl rollback</translation>
+    </message>
+    <message>
+        <source>%1 %2 is a new major version. To try it: quoratectl upgrade --component %3 --to %2 --rehearse</source>
+        <translation>%1 %2 ist eine neue Hauptversion. Zum Ausprobieren: quoratectl upgrade --component %3 --to %2 --rehearse</translation>
+    </message>
+    <message>
+        <source>--finish cannot be combined with %1</source>
+        <translation>--finish kann nicht mit %1 kombiniert werden</translation>
+    </message>
+    <message>
+        <source>In production, this must be confirmed with the cluster&apos;s name</source>
+        <translation>In der Produktion muss dies mit dem Namen des Clusters bestätigt werden</translation>
+    </message>
+    <message>
+        <source>only rehearse the upgrade to a new major version</source>
+        <translation>das Upgrade auf eine neue Hauptversion nur proben</translation>
+    </message>
+    <message>
+        <source>finish an upgrade that has kept a node, and so give up its way back</source>
+        <translation>ein Upgrade abschließen, das einen Knoten zurückbehalten hat, und damit den Rückweg aufgeben</translation>
+    </message>
+    <message>
+        <source>The new version&apos;s folders can be created</source>
+        <translation>Die Ordner der neuen Version können angelegt werden</translation>
+    </message>
+    <message>
+        <source>Correct this, and rehearse again.</source>
+        <translation>Beheben Sie dies, und wiederholen Sie den Probelauf.</translation>
+    </message>
+    <message>
+        <source>Patroni can be switched to the new version</source>
+        <translation>Patroni kann auf die neue Version umgestellt werden</translation>
+    </message>
+    <message>
+        <source>Correct Patroni&apos;s configuration, restart it, and rehearse again.</source>
+        <translation>Korrigieren Sie Patronis Konfiguration, starten Sie Patroni neu, und wiederholen Sie den Probelauf.</translation>
+    </message>
+    <message>
+        <source>The new version has every extension and library</source>
+        <translation>Die neue Version hat alle Erweiterungen und Bibliotheken</translation>
+    </message>
+    <message>
+        <source>Install them for the new version, or drop what needs them.</source>
+        <translation>Installieren Sie sie für die neue Version, oder entfernen Sie, was sie benötigt.</translation>
+    </message>
+    <message>
+        <source>The new version accepts the settings</source>
+        <translation>Die neue Version akzeptiert die Einstellungen</translation>
+    </message>
+    <message>
+        <source>Remove or replace the setting, in Patroni&apos;s configuration or with ALTER SYSTEM.</source>
+        <translation>Entfernen oder ersetzen Sie die Einstellung in Patronis Konfiguration oder mit ALTER SYSTEM.</translation>
+    </message>
+    <message>
+        <source>The replica can copy the primary</source>
+        <translation>Das Replikat kann den Primärserver kopieren</translation>
+    </message>
+    <message>
+        <source>Admit Patroni&apos;s replication user in pg_hba.conf.</source>
+        <translation>Lassen Sie Patronis Replikationsbenutzer in pg_hba.conf zu.</translation>
+    </message>
+    <message>
+        <source>pg_upgrade can convert the database</source>
+        <translation>pg_upgrade kann die Datenbank konvertieren</translation>
+    </message>
+    <message>
+        <source>Correct this first.</source>
+        <translation>Beheben Sie dies zuerst.</translation>
+    </message>
+    <message>
+        <source>The new replicas do not read the old archive</source>
+        <translation>Die neuen Replikate lesen das alte Archiv nicht</translation>
+    </message>
+    <message>
+        <source>Remove restore_command until the new version has its own place in the archive.</source>
+        <translation>Entfernen Sie restore_command, bis die neue Version einen eigenen Platz im Archiv hat.</translation>
+    </message>
+    <message>
+        <source>No replication slot or client loses its position</source>
+        <translation>Kein Replikationsslot und kein Client verliert seine Position</translation>
+    </message>
+    <message>
+        <source>Let logical consumers catch up and stop the writers first. Standby clusters need a new copy afterwards.</source>
+        <translation>Lassen Sie logische Empfänger aufholen, und stoppen Sie zuerst die schreibenden Clients. Standby-Cluster brauchen danach eine neue Kopie.</translation>
+    </message>
+    <message>
+        <source>No subscription loses its position</source>
+        <translation>Keine Subskription verliert ihre Position</translation>
+    </message>
+    <message>
+        <source>Stop the writes at the publisher first, and enable and refresh the subscriptions afterwards.</source>
+        <translation>Stoppen Sie zuerst die Schreibvorgänge beim Publisher; aktivieren und aktualisieren Sie danach die Subskriptionen.</translation>
+    </message>
+    <message>
+        <source>No commit times are lost</source>
+        <translation>Keine Commit-Zeiten gehen verloren</translation>
+    </message>
+    <message>
+        <source>Save those that you need from pg_xact_commit_timestamp first.</source>
+        <translation>Sichern Sie die benötigten zuerst mit pg_xact_commit_timestamp.</translation>
+    </message>
+    <message>
+        <source>Nothing was added to PostgreSQL&apos;s own schemas</source>
+        <translation>PostgreSQLs eigenen Schemas wurde nichts hinzugefügt</translation>
+    </message>
+    <message>
+        <source>Move them into another schema, or create them again afterwards.</source>
+        <translation>Verschieben Sie die Objekte in ein anderes Schema, oder legen Sie sie danach neu an.</translation>
+    </message>
+    <message>
+        <source>Writes need no standby while the replicas are copied</source>
+        <translation>Schreibvorgänge brauchen keinen Standby, während die Replikate kopiert werden</translation>
+    </message>
+    <message>
+        <source>If such writes must not happen, keep the writers stopped until the run has ended.</source>
+        <translation>Wenn es solche Schreibvorgänge nicht geben darf, lassen Sie die schreibenden Clients bis zum Ende des Laufs gestoppt.</translation>
+    </message>
+    <message>
+        <source>No tool will restore Patroni&apos;s former paths</source>
+        <translation>Kein Werkzeug stellt Patronis bisherige Pfade wieder her</translation>
+    </message>
+    <message>
+        <source>Keep that tool from running until its template has the new paths.</source>
+        <translation>Lassen Sie dieses Werkzeug nicht laufen, bis seine Vorlage die neuen Pfade enthält.</translation>
+    </message>
+    <message>
+        <source>There is room to keep the replica&apos;s data until it has been copied</source>
+        <translation>Der Platz reicht, um die Daten des Replikats bis zum Ende der Kopie zu behalten</translation>
+    </message>
+    <message>
+        <source>Free some disk space if you want that data to stay until you finish the upgrade.</source>
+        <translation>Geben Sie Speicherplatz frei, wenn diese Daten bis zum Abschluss des Upgrades bleiben sollen.</translation>
+    </message>
+    <message>
+        <source>No default of a setting changes</source>
+        <translation>Kein Standardwert einer Einstellung ändert sich</translation>
+    </message>
+    <message>
+        <source>Set those that should stay with patronictl edit-config.</source>
+        <translation>Setzen Sie die Werte, die bleiben sollen, mit patronictl edit-config.</translation>
+    </message>
+    <message>
+        <source>A replica streams on the new version</source>
+        <translation>Ein Replikat streamt auf der neuen Version</translation>
+    </message>
+    <message>
+        <source>Repair or reinitialise a replica first.</source>
+        <translation>Reparieren Sie zuerst ein Replikat, oder initialisieren Sie es neu.</translation>
+    </message>
+    <message>
+        <source>A backup of the new version is known</source>
+        <translation>Eine Sicherung der neuen Version ist bekannt</translation>
+    </message>
+    <message>
+        <source>Take one first, unless you have done so with another tool than pgBackRest.</source>
+        <translation>Erstellen Sie zuerst eine, sofern Sie das nicht mit einem anderen Werkzeug als pgBackRest getan haben.</translation>
+    </message>
+    <message>
+        <source>The kept replica still has its data</source>
+        <translation>Das zurückbehaltene Replikat hat noch seine Daten</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade, or restore a backup.</source>
+        <translation>Schließen Sie das Upgrade ab, oder stellen Sie eine Sicherung wieder her.</translation>
+    </message>
+    <message>
+        <source>No write is lost</source>
+        <translation>Kein Schreibvorgang geht verloren</translation>
+    </message>
+    <message>
+        <source>Stop the writers, and export what you need from the new version first.</source>
+        <translation>Stoppen Sie die schreibenden Clients, und exportieren Sie zuerst aus der neuen Version, was Sie brauchen.</translation>
+    </message>
+    <message>
+        <source>Bring the major upgrade to its end</source>
+        <translation>Das Upgrade der Hauptversion zu Ende bringen</translation>
+    </message>
+    <message>
+        <source>It has stopped Patroni on {nodes}; do not start it by hand. &quot;quoratectl run resume&quot; continues the run. Before its point of no return, &quot;quoratectl run cancel&quot; brings the former version back instead, and loses no write.</source>
+        <translation>Es hat Patroni auf {nodes} gestoppt; starten Sie Patroni nicht von Hand. „quoratectl run resume“ setzt den Lauf fort. Vor seinem Point of no Return bringt „quoratectl run cancel“ stattdessen die bisherige Version zurück und verliert keinen Schreibvorgang.</translation>
+    </message>
+    <message>
+        <source>Finish the major upgrade of PostgreSQL</source>
+        <translation>Upgrade der Hauptversion von PostgreSQL abschließen</translation>
+    </message>
+    <message>
+        <source>None. The primary is read once for the copy.</source>
+        <translation>Keine. Der Primärserver wird einmal für die Kopie gelesen.</translation>
+    </message>
+    <message>
+        <source>The kept replica and all data of the old version are deleted, so only a backup leads back afterwards.</source>
+        <translation>Das zurückbehaltene Replikat und alle Daten der alten Version werden gelöscht; danach führt nur eine Sicherung zurück.</translation>
+    </message>
+    <message>
+        <source>The kept replica (Quorate fills it in)</source>
+        <translation>Das zurückbehaltene Replikat (trägt Quorate ein)</translation>
+    </message>
+    <message>
+        <source>How long the cluster must stay healthy afterwards (at least 10 s)</source>
+        <translation>Wie lange der Cluster danach fehlerfrei bleiben muss (mindestens 10 s)</translation>
+    </message>
+    <message>
+        <source>Copy the new primary</source>
+        <translation>Den neuen Primärserver kopieren</translation>
+    </message>
+    <message>
+        <source>Restore strict synchronous mode if it was on</source>
+        <translation>Strikten synchronen Modus wiederherstellen, falls er aktiv war</translation>
+    </message>
+    <message>
+        <source>Wait until the cluster is healthy</source>
+        <translation>Warten, bis der Cluster fehlerfrei ist</translation>
+    </message>
+    <message>
+        <source>Delete the old version&apos;s data</source>
+        <translation>Daten der alten Version löschen</translation>
+    </message>
+    <message>
+        <source>Rehearse a major upgrade of PostgreSQL</source>
+        <translation>Probelauf für eine neue Hauptversion von PostgreSQL</translation>
+    </message>
+    <message>
+        <source>None. The running database is only read.</source>
+        <translation>Keine. Die laufende Datenbank wird nur gelesen.</translation>
+    </message>
+    <message>
+        <source>The new version&apos;s packages stay installed beside the old ones. Nothing else remains.</source>
+        <translation>Die Pakete der neuen Version bleiben neben den alten installiert. Sonst bleibt nichts zurück.</translation>
+    </message>
+    <message>
+        <source>New major version</source>
+        <translation>Neue Hauptversion</translation>
+    </message>
+    <message>
+        <source>Release of the new version</source>
+        <translation>Release der neuen Version</translation>
+    </message>
+    <message>
+        <source>Expected outage</source>
+        <translation>Erwartete Ausfallzeit</translation>
+    </message>
+    <message>
+        <source>Install the new version beside the old one</source>
+        <translation>Die neue Version neben der alten installieren</translation>
+    </message>
+    <message>
+        <source>Rehearse</source>
+        <translation>Probelauf</translation>
+    </message>
+    <message>
+        <source>Look for what would fail or be lost</source>
+        <translation>Suchen, was fehlschlagen oder verloren gehen würde</translation>
+    </message>
+    <message>
+        <source>Upgrade a copy of the schema</source>
+        <translation>Eine Kopie des Schemas aktualisieren</translation>
+    </message>
+    <message>
+        <source>Go back to the former major version of PostgreSQL</source>
+        <translation>Zur bisherigen Hauptversion von PostgreSQL zurückkehren</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is stopped until the kept replica has been promoted. There is no standby until the others have been copied.</source>
+        <translation>PostgreSQL ist gestoppt, bis das zurückbehaltene Replikat Primärserver ist. Es gibt keinen Standby, bis die anderen kopiert sind.</translation>
+    </message>
+    <message>
+        <source>Until the kept replica is promoted, a failure or a cancel starts the upgraded nodes again.</source>
+        <translation>Bis das zurückbehaltene Replikat Primärserver ist, startet ein Fehler oder Abbruch die aktualisierten Knoten wieder.</translation>
+    </message>
+    <message>
+        <source>Patroni is stopped, and the unit&apos;s drop-in quorate-major-upgrade.conf keeps it from starting</source>
+        <translation>Patroni ist gestoppt, und das Drop-in quorate-major-upgrade.conf der Unit verhindert seinen Start</translation>
+    </message>
+    <message>
+        <source>Stop the upgraded node for good</source>
+        <translation>Den aktualisierten Knoten dauerhaft stoppen</translation>
+    </message>
+    <message>
+        <source>Promote the kept replica</source>
+        <translation>Das zurückbehaltene Replikat zum Primärserver machen</translation>
+    </message>
+    <message>
+        <source>Move the upgraded data aside and copy the primary</source>
+        <translation>Die aktualisierten Daten beiseitelegen und den Primärserver kopieren</translation>
+    </message>
+    <message>
+        <source>Start Patroni again</source>
+        <translation>Patroni wieder starten</translation>
+    </message>
+    <message>
+        <source>Delete what the upgrade has left</source>
+        <translation>Reste des Upgrades löschen</translation>
+    </message>
+    <message>
+        <source>Upgrade PostgreSQL to a new major version</source>
+        <translation>PostgreSQL auf eine neue Hauptversion aktualisieren</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is stopped while pg_upgrade runs. The rehearsal expects an outage of {expected-outage}.</source>
+        <translation>PostgreSQL ist gestoppt, während pg_upgrade läuft. Der Probelauf erwartet diese Ausfallzeit: {expected-outage}.</translation>
+    </message>
+    <message>
+        <source>Until the new version is started, a failure or a cancel brings the old one back by itself, and no write is lost. After that, you can roll back onto the kept replica until you finish the upgrade, and lose the writes since.</source>
+        <translation>Bis die neue Version gestartet ist, bringt ein Fehler oder Abbruch die alte von selbst zurück, und kein Schreibvorgang geht verloren. Danach ist bis zum Abschluss des Upgrades ein Rollback auf das zurückbehaltene Replikat möglich; dabei gehen die Schreibvorgänge seither verloren.</translation>
+    </message>
+    <message>
+        <source>Replica to keep on the old version as the way back, or none (empty: Quorate chooses)</source>
+        <translation>Replikat, das als Rückweg auf der alten Version bleibt, oder none (leer: Quorate wählt)</translation>
+    </message>
+    <message>
+        <source>Expected outage (empty: as rehearsed)</source>
+        <translation>Erwartete Ausfallzeit (leer: wie im Probelauf)</translation>
+    </message>
+    <message>
+        <source>Patroni is paused, so it cannot fail over. Resume it with patronictl</source>
+        <translation>Patroni ist pausiert und kann daher keinen Failover ausführen. Setzen Sie es mit patronictl fort</translation>
+    </message>
+    <message>
+        <source>PgBouncer may be paused. Resume it with the signal USR2</source>
+        <translation>PgBouncer ist möglicherweise pausiert. Setzen Sie ihn mit dem Signal USR2 fort</translation>
+    </message>
+    <message>
+        <source>Address of the kept replica</source>
+        <translation>Adresse des zurückbehaltenen Replikats</translation>
+    </message>
+    <message>
+        <source>Pause Patroni</source>
+        <translation>Patroni pausieren</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stoppen</translation>
+    </message>
+    <message>
+        <source>Stop Patroni</source>
+        <translation>Patroni stoppen</translation>
+    </message>
+    <message>
+        <source>Choose this replica as the way back</source>
+        <translation>Dieses Replikat als Rückweg wählen</translation>
+    </message>
+    <message>
+        <source>Pause PgBouncer if it is there</source>
+        <translation>PgBouncer pausieren, falls vorhanden</translation>
+    </message>
+    <message>
+        <source>Stop the primary</source>
+        <translation>Den Primärserver stoppen</translation>
+    </message>
+    <message>
+        <source>Run pg_upgrade</source>
+        <translation>pg_upgrade ausführen</translation>
+    </message>
+    <message>
+        <source>Start the new version</source>
+        <translation>Die neue Version starten</translation>
+    </message>
+    <message>
+        <source>Resume PgBouncer if it is there</source>
+        <translation>PgBouncer fortsetzen, falls vorhanden</translation>
+    </message>
+    <message>
+        <source>Resume Patroni</source>
+        <translation>Patroni fortsetzen</translation>
+    </message>
+    <message>
+        <source>Collect rough statistics</source>
+        <translation>Grobe Statistiken sammeln</translation>
+    </message>
+    <message>
+        <source>Stop the replica and keep it</source>
+        <translation>Das Replikat stoppen und zurückbehalten</translation>
+    </message>
+    <message>
+        <source>Replicas</source>
+        <translation>Replikate</translation>
+    </message>
+    <message>
+        <source>Start the old version again</source>
+        <translation>Die alte Version wieder starten</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Verify the version</source>
+        <translation>Version prüfen</translation>
+    </message>
+    <message>
+        <source>Collect full statistics</source>
+        <translation>Vollständige Statistiken sammeln</translation>
     </message>
 </context>
 <context>
@@ -32314,6 +32858,30 @@ Weitere Hilfe
         <source>Show each host</source>
         <translation>Jeden Host anzeigen</translation>
     </message>
+    <message>
+        <source>A new major version. A rehearsal shows what would fail and how long the outage would be, and leaves the service alone.</source>
+        <translation>Eine neue Hauptversion. Ein Probelauf zeigt, was fehlschlagen würde und wie lang die Ausfallzeit wäre, und lässt den Dienst unberührt.</translation>
+    </message>
+    <message>
+        <source>Rehearsed. Expected outage: %1.</source>
+        <translation>Geprobt. Erwartete Ausfallzeit: %1.</translation>
+    </message>
+    <message>
+        <source>Rehearse…</source>
+        <translation>Probelauf…</translation>
+    </message>
+    <message>
+        <source>Finishing gives up this way back. Rolling back loses every write since the upgrade.</source>
+        <translation>Der Abschluss gibt diesen Rückweg auf. Ein Rollback verliert alle Schreibvorgänge seit dem Upgrade.</translation>
+    </message>
+    <message>
+        <source>Finish upgrade…</source>
+        <translation>Upgrade abschließen…</translation>
+    </message>
+    <message>
+        <source>Roll back…</source>
+        <translation>Rollback…</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::OtherRunPage</name>
@@ -32455,6 +33023,18 @@ Weitere Hilfe
     <message>
         <source>Show metering</source>
         <translation>Nutzung anzeigen</translation>
+    </message>
+    <message>
+        <source>Finish upgrade…</source>
+        <translation>Upgrade abschließen…</translation>
+    </message>
+    <message>
+        <source>Going back to %1 loses every write since the upgrade.</source>
+        <translation>Die Rückkehr zu %1 verliert alle Schreibvorgänge seit dem Upgrade.</translation>
+    </message>
+    <message>
+        <source>Roll back…</source>
+        <translation>Rollback…</translation>
     </message>
 </context>
 <context>

@@ -72,7 +72,7 @@ etcd_read_disk() {
   etcd_lookup_file config-file
   config_file=$value
   if [ -n "$config_file" ]; then
-    as_unit test -r "$config_file" || die "The service $unit cannot read its configuration file $config_file."
+    has_access as_unit -r "$config_file" || die "The service $unit cannot read its configuration file $config_file."
     options=$(etcd_file_options "$config_file")
   fi
   etcd_locate_data

@@ -87,7 +87,7 @@ etcd_check_folders() {
   for folder in "$data_dir/member" "$wal_dir"; do
     ! mountpoint -q "$folder" ||
       die "$folder is a mount point, so it cannot be moved aside. Configure a folder inside it."
-    [ "$folder" = "$data_dir/member/wal" ] || [ ! -e "${folder%/*}/" ] || as_unit test -w "${folder%/*}/" ||
+    [ "$folder" = "$data_dir/member/wal" ] || [ ! -e "${folder%/*}/" ] || has_access as_unit -w "${folder%/*}/" ||
       die "The service $unit cannot create $folder. Give it write access to the folder above."
   done
 }

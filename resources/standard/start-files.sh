@@ -14,12 +14,15 @@ as_service() {
   fi
 }
 
+# as_service|as_unit -r|-w|-x PATH. The shell's own test asks the kernel. That of uutils overlooks further groups.
+has_access() { "$1" sh -c 'test "$@"' sh "$2" "$3"; }
+
 # FILE…
 need_readable() {
   for q_path; do
     [ -n "$q_path" ] || continue
     [ -e "$q_path" ] || die "The service cannot read $q_path, because it does not exist."
-    as_service test -r "$q_path" || die "The service cannot read $q_path. Check its owner and permissions."
+    has_access as_service -r "$q_path" || die "The service cannot read $q_path. Check its owner and permissions."
   done
 }
 
@@ -108,7 +111,7 @@ need_program() {
   for q_program; do
     [ -n "$q_program" ] || continue
     [ -e "$q_program" ] || die "The program $q_program does not exist."
-    as_service test -x "$q_program" || die "The service cannot run $q_program. Check its owner and permissions."
+    has_access as_service -x "$q_program" || die "The service cannot run $q_program. Check its owner and permissions."
     case $(head -c 4 "$q_program" | tr -d '\0') in
       '#!'*)
         q_shell=$(program_interpreter "$q_program")
@@ -126,7 +129,7 @@ need_program() {
 need_intact_binary() {
   q_header_bytes=4096
   q_said=$(loader_complaint "$1") || exit
-  [ -n "$q_said" ] && as_service test -r "$1" || return 0
+  [ -n "$q_said" ] && has_access as_service -r "$1" || return 0
   case $q_said:$(head -c "$q_header_bytes" "$1" | tr -cd '[:graph:]') in
     */nix/store/* | */ld-musl*) ;;
     static:*/ld-linux*) die "The program $1 is damaged." ;;

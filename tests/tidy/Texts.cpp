@@ -44,6 +44,7 @@ constexpr NoText kNoTexts[] = {
     {"^core/base/ShellQuote", "^set -u$"},
     {"^core/system/(HostChecks|check/Scripts)",
      "^(dd readlink|restart install|host_inventory|leader leaving) "},
+    {"^core/system/read/Components", "\\| sed "},
     {"^core/platform/described/query/Inspector", "^Not verified: $"}, // what a definition's jq says
     {"^core/metering/report/Sheet", ""},                              // PDF
     {"^core/report/PdfWriter", "begin|endcmap"},                      // a character map

@@ -48,6 +48,7 @@ major_make_room() (
 # VERSION PROGRAMS FOLDER. Patroni's own methods are not used, because they may restore a backup of the other version.
 major_copy_primary() (
   source_address=$(major_primary_on "$1")
+  major_stop_server "$3" 60 immediate
   while read -r place; do
     major_empty "$place"
   done <"$state/places-$1"
@@ -62,6 +63,17 @@ major_copy_primary() (
   cp -a --remove-destination "$work/own-files/." "$3/"
   major_run touch "$3/standby.signal"
   sync -f "$3"
+)
+
+# PROGRAMS DATA CONFIGURATION. Patroni would take a new copy for a crashed primary, and recover it as one, after which it
+# can never stream. So its first start is made here, as a standby that nobody can reach.
+major_settle_copy() (
+  hours=24
+  options="-c data_directory=$2 -c listen_addresses= -c unix_socket_directories=$work -c hot_standby=on"
+  options="$options -c primary_conninfo= -c restore_command= -c recovery_min_apply_delay=0 -c archive_mode=off"
+  major_run "$1/pg_ctl" -s -D "$3" -l "$work/copy.log" -t $((hours * 3600)) -o "$options" start ||
+    die "The copy does not start. $(tail "$work/copy.log")"
+  major_stop_server "$2" 600
 )
 
 # VERSION. Notes what a new copy must be like, while the present data is still there.
@@ -83,9 +95,11 @@ major_remember_own_files() {
 major_rebuild() {
   major_read
   if [ "$1" = new ]; then
-    wanted=$new programs=$new_bin target=$new_data suffix=quorate-$old keeps=may
+    wanted=$new programs=$new_bin target=$new_data settings=$new_folder
+    suffix=quorate-$old keeps=may
   else
-    wanted=$old programs=$old_bin target=$old_data suffix=quorate-$new-$(date -u +%Y%m%dT%H%M%SZ) keeps=must
+    wanted=$old programs=$old_bin target=$old_data settings=$old_folder
+    suffix=quorate-$new-$(date -u +%Y%m%dT%H%M%SZ) keeps=must
   fi
   bin=$programs
   if ! major_is_marked "emptied-$wanted"; then
@@ -99,6 +113,7 @@ major_rebuild() {
   if ! major_is_marked "copied-$wanted"; then
     major_copy_primary "$wanted" "$programs" "$target"
     [ "$1" = old ] || major_create_new_folder
+    major_settle_copy "$programs" "$target" "$settings"
     major_point_patroni_at "$1"
     major_mark started
     major_mark "copied-$wanted"

@@ -64,7 +64,7 @@ patroni_check_files() {
   done
   file=$(patroni_file postgresql.pgpass)
   [ -n "$file" ] || file=$(getent passwd "${owner:-0}" | cut -d : -f 6)/pgpass
-  [ ! -e "$file" ] || as_service test -w "$file" || die "Patroni cannot write to $file."
+  [ ! -e "$file" ] || has_access as_service -w "$file" || die "Patroni cannot write to $file."
 }
 
 # COMMAND…, which runs a program as Patroni's user. Patroni loads these modules only once it starts in earnest.
@@ -165,7 +165,7 @@ patroni_check_parameter_paths() (
   section=postgresql.parameters
   for place in $(patroni_option "$section.unix_socket_directories" | tr ',"' '  '); do
     case $place in /*) ;; *) continue ;; esac
-    as_service test -w "$(existing_path "$place")" ||
+    has_access as_service -w "$(existing_path "$place")" ||
       die "PostgreSQL cannot create its socket in $place, which $config_file names."
   done
   need_readable "$(postgres_file "$section.hba_file")"
