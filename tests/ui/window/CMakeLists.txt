@@ -14,6 +14,7 @@ quorate_test(NAME ui_window LABEL ui GUI SHARDS 2 TIMEOUT 600
     KubernetesTest.cpp
     LanguageTest.cpp
     MaintenanceWizardTest.cpp
+    MajorUpgradeTest.cpp
     ManyNodesTest.cpp
     MembersTest.cpp
     NodeChoiceTest.cpp
