@@ -64,10 +64,11 @@ std::vector<NodeId> nodesToInspect(const procedure::Plan& plan)
                     && commandIn(step.act) != nullptr))) {
             nodes.insert(*step.node);
         }
-        // The node that is chosen to take over is not disturbed either, but it must be fit for
-        // that.
+        // A node that takes over, or passes the point of no return, need not be disturbed either,
+        // but it must be fit for that.
         if (const act::Command* command = commandIn(step.act);
-            step.node && command != nullptr && command->action == u"name-member") {
+            step.node && command != nullptr
+            && (command->action == u"name-member" || step.pointOfNoReturn)) {
             nodes.insert(*step.node);
         }
     }

@@ -30,7 +30,7 @@ expect_running() { # major version, hosts
 expect_whole() { # major version
   expect_running "$1" "$hosts"
   expect_equal "Patroni's configuration" "$(settings)" "$settings_before"
-  await_status 0
+  await_status 0 Operational
 }
 
 kept_host() { status_json | jq -r '.nodes[] | select(.kept).id | ltrimstr("host-")'; }
@@ -63,7 +63,8 @@ rehearses() {
 
 keeps_replica() {
   expect_kept
-  ctl status
+  exits 1 ctl status
+  expect_output 'Take a new full backup'
   expect_output "host-$kept has been kept on PostgreSQL 15"
   expect_no_match "advice for the kept replica" -i reinitiali "$output"
   exits 1 ctl member reinitialise "host-$kept" --yes
@@ -71,14 +72,17 @@ keeps_replica() {
   lab off "$kept"
   lab on "$kept"
   exits 1 on "$kept" 'systemctl start patroni'
-  await_status 0
+  await_healthy
   is_stopped "$kept"
 }
 
+is_unready() { status_json | jq -e ".nodes[$1 - 1].state != \"ready\""; }
+
 reports_real_failures() {
   on "$replica" 'systemctl stop patroni'
-  await "the stopped replica to be noticed" is_unhealthy
-  exits 1 finish
+  await "the stopped replica to be noticed" is_unready "$replica"
+  exits 1 finish --confirm shop
+  expect_output 'No replica streams'
   is_stopped "$kept"
   on "$replica" 'systemctl start patroni'
   await_healthy
@@ -106,7 +110,6 @@ SQL
     (select count(*) from scratch), (select count(*) from pg_stats where tablename = 'parted'),
     (select installed_version = default_version from pg_available_extensions where name = 'amcheck')")" '7MB|77MB|1000|1|t'
   part keeps_replica
-  expect_output 'Take a new full backup'
   part reports_real_failures
   exits 2 finish
   expect_output '--confirm shop'
@@ -151,6 +154,7 @@ returns_to_kept_replica() {
   expect_no_match "two primaries" 'two primaries' lab/load.log
   expect_equal "the primary" "$(lab leader)" "$kept"
   expect_whole 15
+  expect_no_match "a task for the abandoned version" 'backup of PostgreSQL 17' "$output"
   expect_equal "a table of the new version" "$(ask "$kept" "select to_regclass('later')")" ''
   on "$former" "grep -qx 17 \$(find /var/lib/p* -maxdepth 4 -path '*.quorate-17-*/PG_VERSION')"
   find_roles

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A planted bug for each invariant of outages, spreads, captured values and the maintenance window.
 #include "core/procedure/plan/NoReturn.h"
+#include "core/run/HostChecks.h"
 #include "tests/sim/SimRuns.h"
 #include "tests/support/Test.h"
 #include "tests/unit/procedure/OutageSamples.h"
@@ -94,6 +95,14 @@ TEST(Undoing, NoFaultOrCancelBreaksAnInvariant)
     const procedure::Plan plan = undoablePlan();
     EXPECT_EQ(violationsOf(plan), std::set<QString>());
     EXPECT_EQ(actionsDone(plan, Driver(plan, test::kAll, {}).run()), u"Stop Convert Commit Copy"_s);
+}
+
+TEST(Undoing, TheNodeOfThePointOfNoReturnIsCheckedEvenIfItStaysUp)
+{
+    procedure::Plan plan = undoablePlan();
+    plan.steps = {*procedure::noReturnStep(plan)};
+    std::get<act::Command>(*plan.steps.front().act).takesNodeAway = false;
+    EXPECT_EQ(run::nodesToInspect(plan), std::vector{*plan.steps.front().node});
 }
 
 TEST(Undoing, ACancelUndoesTheOutageOrCompletesIt)

@@ -17,7 +17,7 @@ steps:
   - on-nodes:
       nodes: $keep
       steps:
-        - {do: run, action: major-rebuild-kept, title: Copy the new primary, expected: 30 s, limit: 24 h}
+        - {do: run, action: major-rebuild-kept, point-of-no-return: true, title: Copy the new primary, expected: 30 s, limit: 24 h}
   - on-nodes:
       steps:
         - {do: run, action: major-restore-strict-mode, title: Restore strict synchronous mode if it was on, expected: 1 s, limit: 2 min}

@@ -236,6 +236,7 @@ major_delete_linked() {
   major_read
   major_verify "$old"
   rm -f "$state/statistics" "$state/strict"
+  patroni_leads || rm -rf "$due"
   [ "$old_data" = "$new_data" ] || rmdir "$new_data" 2>/dev/null || true
   major_remove_folder new
   major_forget

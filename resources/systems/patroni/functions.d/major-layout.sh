@@ -46,6 +46,7 @@ major_read() {
   staged=$old_data.quorate-$new
   aside=$old_data.quorate-$old
   work=$old_data.quorate-work
+  due=$QUORATE_DIR/due-$unit
   export LC_ALL=C
 }
 

@@ -192,7 +192,6 @@ major_start_new() {
 
 # VERSION. Quorate cannot tell when these tasks are done, so each ends with the removal of a file.
 major_leave_tasks() (
-  due=$QUORATE_DIR/due-$unit
   mkdir -p "$due"
   touch "$due/backup"
   cleanup_task "$due/backup" "Take a new full backup of PostgreSQL $1. Then delete $due/backup."
