@@ -270,7 +270,7 @@ case_two_nodes() {
   remember
   ctl "${to_17[@]}" --rehearse
   exits 1 upgrade ctl --accept synchronous-writes
-  expect_output 'keep=none'
+  expect_output 'choose between a way back and redundancy'
   start_pooled_client
   part fails_after_linking --param "keep=host-$replica" --accept synchronous-writes
   lab load
@@ -325,7 +325,7 @@ kill_driver_at() { # event
   await_event "$1"
   ctl_kill
   ctl status || true
-  expect_output 'run resume'
+  expect_output 'The run was interrupted'
   release_step "$1"
 }
 

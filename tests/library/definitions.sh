@@ -142,7 +142,7 @@ CASES
 # The service's user can write only to the folder "open".
 test_patroni_parameter_paths() {
   use_definition patroni <<'STAND_INS'
-as_service() { [ "$2" != -w ] || [ "$3" = "$data/open" ]; }
+has_access() { [ "$2" != -w ] || [ "$3" = "$data/open" ]; }
 postgres_setting() { echo "$ssl"; }
 STAND_INS
   mkdir open
