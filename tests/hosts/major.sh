@@ -236,6 +236,7 @@ case_foreseen() {
 start_pair() {
   local host
   start_old 3 plain
+  configure -s member_slots_ttl=0
   on "$kept" 'systemctl stop patroni; dpkg --purge --force-depends patroni >/dev/null 2>&1; rm -r /etc/patroni /var/lib/postgresql/pg'
   on_each "$replica $primary" 'systemctl stop patroni'
   for host in "$primary" "$replica"; do
