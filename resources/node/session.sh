@@ -81,7 +81,8 @@ q_probe_take() { # NAME [last]
   read -r q_now _ </proc/uptime && echo "now $q_now"
   [ -e "$q_dir/new" ] && mv -f "$q_dir/new" "$q_dir/taken" &&
     while read -r q_line; do printf '%s\n' "$q_line"; done <"$q_dir/taken"
-  [ $# = 1 ] || rm -rf "$q_dir"
+  # The loop may add a file while the folder is being removed.
+  [ $# = 1 ] || rm -rf "$q_dir" 2>/dev/null || rm -rf "$q_dir"
 }
 
 q_hook_name() { ! hook_is_enabled "$1" || printf '%s\n' "${1#/etc/quorate/hooks/}"; }

@@ -330,25 +330,14 @@ kill_driver_at() { # event
   release_step "$1"
 }
 
-# The operator resumes a run that has stopped, and does nothing on the hosts.
 cut_power_at() { # event
   local host
-  await "the event '$1'" has_occurred_or_driver_ended "$1"
-  if ! has_occurred "$1"; then
-    ctl_wait || true
-    ctl_start run resume
-  fi
   await_event "$1"
   host=$(events "$1" | cut -d ' ' -f 1)
   note "power cut on host-$host"
   lab off "$host"
   lab on "$host"
   release_step "$1"
-}
-
-drive_to_end() {
-  ctl_wait || true
-  [[ $(run_json | jq -r .phase) != paused ]] || ctl run resume || true
 }
 
 start_with_holds() { # layout
@@ -386,29 +375,23 @@ case_killed() {
   expect_whole 17
 }
 
-# Whether the run finishes or returns depends on the step.
-survives_power_cut() { # event
+returns_after_power_cut() { # event
   upgrade ctl_start --param "keep=host-$kept"
   cut_power_at "$1"
-  drive_to_end
-  if [[ $(run_json | jq -r .phase) == succeeded ]]; then
-    expect_kept
-    expect_no_harm
-    roll_back --accept writes-lost
-    lab load
-  fi
+  exits 1 ctl_wait
+  expect_output 'returned the cluster to its state before the outage'
   expect_whole 15
-  find_roles
+  expect_equal "the primary" "$(lab leader)" "$primary"
 }
 
 case_power_cut_before_no_return() {
   local step
   start_with_holds debian
   suspend_at "$primary" pg_upgrade /var/lib/postgresql/15/main/global/pg_control.old
-  part survives_power_cut pg_upgrade
+  part returns_after_power_cut pg_upgrade
   for step in "${steps_before_no_return[@]}"; do
     hold_steps "$step"
-    part survives_power_cut "$step"
+    part returns_after_power_cut "$step"
   done
   expect_no_harm
 }
@@ -422,8 +405,7 @@ case_power_cut_after_no_return() {
   for event in start_new resume_pooler resume_patroni analyse keep pg_basebackup rebuild restore_strict_mode; do
     cut_power_at "$event"
   done
-  drive_to_end
-  expect_phase succeeded
+  ctl_wait
   expect_no_harm
   expect_kept
   finish

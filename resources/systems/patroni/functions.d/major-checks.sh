@@ -67,8 +67,9 @@ major_check_patroni_file() {
   next_data=$(printf '%s\n' "$edited" | value_of postgresql.data_dir)
   [ "${next_bin%/}" = "$new_bin" ] || die "Set postgresql.bin_dir to $old_bin in $config_file, so that it can change."
   [ "$(realpath -m "$next_data")" = "$new_data" ] || die "Give postgresql.data_dir as an absolute path in $config_file."
-  # A paused Patroni starts PostgreSQL only when it is asked to.
-  major_post reload >/dev/null || die "Patroni's REST API does not accept requests from this host."
+  # A paused Patroni starts PostgreSQL only when it is asked to. It checks the right to ask before it rejects this body.
+  status=$(major_request -X PATCH -d no-json -o /dev/null -w '%{http_code}' --url "$endpoint/config")
+  [ "$status" = 400 ] || die "Patroni's REST API does not accept changes from this host (HTTP status $status)."
 }
 
 # template1 counts too, and a replica needs the same files as the primary.

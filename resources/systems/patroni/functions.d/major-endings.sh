@@ -16,6 +16,12 @@ major_stored_members() (
     { print $at["Role"], $at["State"], $at["Host"], $at["Member"] }'
 )
 
+# Prints nothing if no member holds the leader lock.
+major_stored_leader() (
+  stored=$(major_stored_members) || exit
+  printf '%s\n' "$stored" | awk -F '\t' '$1 == "Leader" { print $4 }'
+)
+
 # VERSION. Prints the HOST:PORT of the primary, which must run that version.
 major_primary_on() (
   address=$(major_stored_members | awk -F '\t' '$1 == "Leader" { print $3 }')
@@ -219,7 +225,7 @@ major_promote() {
   if major_is_fenced; then
     major_check_kept_data
     major_relax_strict_mode "$old_data"
-    major_clear_store "$(major_stored_members | awk -F '\t' '$1 == "Leader" { print $4 }')"
+    major_clear_store "$(major_stored_leader)"
   fi
   major_leave_tasks "$old"
   major_start_server

@@ -6,13 +6,13 @@
 #   started     the new version may have written to the linked files, so the old folder must never start again
 # shellcheck shell=sh disable=SC2154,SC2034,SC2030,SC2031,SC2015
 
-# PATH. Sends a request that changes something. The password stays off the command line.
-major_post() (
+# CURL-OPTION… Sends a request for which Patroni may want a password. That stays off the command line.
+major_request() (
   user=$(patroni_option restapi.authentication.username restapi.username) || user=''
   password=$(patroni_option restapi.authentication.password restapi.password) || password=''
   {
     [ -z "$user" ] || printf '%s\n' "$user:$password" | sed 's/[\\"]/\\&/g; s/.*/user = "&"/'
-  } | patroni_api -f -m 120 -K - -d '{}' --url "$endpoint/$1"
+  } | patroni_api -K - "$@"
 )
 
 # KEY=VALUE. Changes the configuration in Patroni's store, for which no Patroni needs to run.
@@ -52,7 +52,7 @@ major_mark_kept() {
   delay=$(postgres_query 'show recovery_min_apply_delay')
   [ "$delay" = 0 ] || die "A delayed replica cannot be kept. Choose another one with the parameter keep."
   major_mark kept "$old $(date +%s) $(cat "$state/patroni-version")"
-  postgres_member_addresses '' | sed -n 1p
+  postgres_own_address
 }
 
 major_pooler_pid() {
@@ -168,7 +168,9 @@ major_start_server() {
   major_await 300 "PostgreSQL to start" major_server_starts
 }
 
-major_server_starts() { patroni_api -f -o /dev/null --url "$endpoint/health" || major_post restart; }
+major_server_starts() {
+  patroni_api -f -o /dev/null --url "$endpoint/health" || major_request -f -m 120 -d '{}' --url "$endpoint/restart"
+}
 
 # The others may start only once the store has the pause and the leader again.
 major_await_leader() {
@@ -265,7 +267,16 @@ major_rejoin() {
   major_start_patroni
 }
 
+# A paused Patroni leaves PostgreSQL stopped after a reboot. A failover in its place could lose the last writes.
 major_undo_pause() {
+  major_read
+  major_start_patroni
+  leader=$(major_stored_leader)
+  if major_is_paused "$endpoint" && [ ! -e "$old_data/standby.signal" ] &&
+    [ "${leader:-$member_name}" = "$member_name" ]; then
+    major_start_server
+    major_await_leader
+  fi
   major_resume_patroni
   rm -rf "$staged" "$work"
 }

@@ -61,11 +61,16 @@ postgres_probe_at() (
   esac
 )
 
-# LINES of patroni_listed. Prints each HOST:PORT at which a member's PostgreSQL may listen.
-postgres_member_addresses() (
+# Prints the HOST:PORT at which other members reach this node's PostgreSQL, and sets $own to it.
+postgres_own_address() {
   own=$(patroni_option postgresql.connect_address || patroni_listener postgresql.listen)
   case $own in *:*[0-9]) ;; *) own=$own:5432 ;; esac
   printf '%s\n' "$own"
+}
+
+# LINES of patroni_listed. Prints each HOST:PORT at which a member's PostgreSQL may listen.
+postgres_member_addresses() (
+  postgres_own_address
   printf '%s\n' "$1" | awk '$4 ~ /.:[0-9]+$/ { print $4 }'
   set -f
   [ -n "$1" ] || for name in $nodes; do printf '%s\n' "$name:${own##*:}"; done
