@@ -223,7 +223,7 @@ SQL
 
 case_foreseen() {
   start_old 3 plain
-  configure -s 'ignore_slots=[{name: archiver}]'
+  configure -s "'ignore_slots=[{name: archiver}]'"
   connect patroni
   remember
   part finds_what_would_fail

@@ -99,18 +99,18 @@ major_has_received() (
 major_stop_primary() {
   stop_seconds=60
   major_read
-  kept_address=$(printf %s "${all_kept_address-}" | cut -s -d ' ' -f 2)
+  kept_server=$(printf %s "${all_kept_address-}" | cut -s -d ' ' -f 2)
   patroni_leads || die "This node is no longer the primary."
   major_is_paused "$endpoint" || die "Somebody has resumed Patroni."
-  [ -z "$kept_address" ] || major_has_received "$kept_address" 0/0 || die "The replica to keep cannot be asked."
+  [ -z "$kept_server" ] || major_has_received "$kept_server" 0/0 || die "The replica to keep cannot be asked."
   postgres_checkpoint >/dev/null
   major_fence
   major_mark stopping
   postgres_watch_stop major_stop_server "$old_data" "$stop_seconds"
   [ "$(major_control "$old_data" 'Database cluster state')" = 'shut down' ] || die "PostgreSQL did not stop cleanly."
   # pg_upgrade moves the checkpoint, so this is the only time to compare it.
-  [ -z "$kept_address" ] || major_await 20 "the kept replica to receive the last write" \
-    major_has_received "$kept_address" "$(major_control "$old_data" 'Latest checkpoint location')"
+  [ -z "$kept_server" ] || major_await 20 "the kept replica to receive the last write" \
+    major_has_received "$kept_server" "$(major_control "$old_data" 'Latest checkpoint location')"
 }
 
 # Deletes all that Patroni's store has about the cluster, which includes the old system identifier.
