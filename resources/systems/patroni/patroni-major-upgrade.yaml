@@ -36,7 +36,14 @@ steps:
       kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: major-prepare, phase: Rehearse, title: Install the new version beside the old one, expected: 20 s, limit: 60 min, retry: {attempts-max: 1}}
+  # The primary comes first, because it has the most to find.
   - on-nodes:
+      nodes: leader
+      steps:
+        - {do: run, action: major-review, capture: release, title: Look for what would fail or be lost, expected: 3 s, limit: 30 min, retry: {attempts-max: 1}}
+  - on-nodes:
+      nodes: followers
+      optional: true
       kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: major-review, capture: release, title: Look for what would fail or be lost, expected: 3 s, limit: 30 min, retry: {attempts-max: 1}}
