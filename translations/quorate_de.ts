@@ -29699,8 +29699,8 @@ Weitere Hilfe
         <translation>PostgreSQL ist gestoppt, während pg_upgrade läuft. Der Probelauf erwartet diese Ausfallzeit: {expected-outage}.</translation>
     </message>
     <message>
-        <source>Until the new version is started, a failure or a cancel brings the old one back by itself, and no write is lost. After that, you can roll back onto the kept replica until you finish the upgrade, and lose the writes since.</source>
-        <translation>Bis die neue Version gestartet ist, bringt ein Fehler oder Abbruch die alte von selbst zurück, und kein Schreibvorgang geht verloren. Danach ist bis zum Abschluss des Upgrades ein Rollback auf das zurückbehaltene Replikat möglich; dabei gehen die Schreibvorgänge seither verloren.</translation>
+        <source>Until the new version is started, a failure or a cancel brings the old one back by itself, and no write is lost. After that, you can roll back onto the kept replica ({keep}) until you finish the upgrade, and lose the writes since.</source>
+        <translation>Bis die neue Version gestartet ist, bringt ein Fehler oder Abbruch die alte von selbst zurück, und kein Schreibvorgang geht verloren. Danach ist bis zum Abschluss des Upgrades ein Rollback auf das zurückbehaltene Replikat ({keep}) möglich; dabei gehen die Schreibvorgänge seither verloren.</translation>
     </message>
     <message>
         <source>Replica to keep on the old version as the way back, or none (empty: Quorate chooses)</source>
@@ -29789,6 +29789,14 @@ Weitere Hilfe
     <message>
         <source>Collect full statistics</source>
         <translation>Vollständige Statistiken sammeln</translation>
+    </message>
+    <message>
+        <source>The outage has not begun</source>
+        <translation>Die Ausfallzeit hat noch nicht begonnen</translation>
+    </message>
+    <message>
+        <source>Resume to start the outage, or cancel the run.</source>
+        <translation>Setzen Sie den Lauf fort, um die Ausfallzeit zu beginnen, oder brechen Sie ihn ab.</translation>
     </message>
 </context>
 <context>
@@ -33421,6 +33429,10 @@ Weitere Hilfe
     <message>
         <source>Not verified</source>
         <translation>Nicht verifiziert</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Hinweis</translation>
     </message>
 </context>
 <context>

@@ -54,7 +54,7 @@ rehearses() {
   ctl updates --refresh
   expect_output 'PostgreSQL 17 is a new major version'
   ctl "${to_17[@]}" --rehearse
-  expect_output 'Expected outage: about [0-9]+ s'
+  expect_output 'Finished. Expected outage: about [0-9]+ s'
   expect_equal "the primary's start" "$(ask "$primary" 'select pg_postmaster_start_time()')" "$started"
   on_each "$hosts" '! pg_lsclusters -h | grep ^17'
   exits 1 ctl "${to_17[@]}"
@@ -72,20 +72,22 @@ keeps_replica() {
   lab off "$kept"
   lab on "$kept"
   exits 1 on "$kept" 'systemctl start patroni'
-  await_healthy
+  best_status=1 await_healthy
   is_stopped "$kept"
 }
 
 is_unready() { status_json | jq -e ".nodes[$1 - 1].state != \"ready\""; }
 
 reports_real_failures() {
-  on "$replica" 'systemctl stop patroni'
-  await "the stopped replica to be noticed" is_unready "$replica"
+  on "$replica" 'nft "add table ip t; add chain ip t c { type filter hook output priority 0; }"
+    nft "add rule ip t c ip daddr 10.78.0.0/24 tcp dport 5432 reject with tcp reset"
+    pkill -f "[w]alreceiver"'
+  await "the cut-off replica to be noticed" is_unready "$replica"
   exits 1 finish --confirm shop
   expect_output 'No replica streams'
   is_stopped "$kept"
-  on "$replica" 'systemctl start patroni'
-  await_healthy
+  on "$replica" 'nft flush ruleset'
+  best_status=1 await_healthy
 }
 
 case_forward() {
@@ -143,9 +145,10 @@ SCRIPT
 
 returns_to_kept_replica() {
   local former=$primary
-  upgrade ctl "$@"
+  upgrade ctl --param "keep=host-$kept"
   expect_kept
   ask "$primary" 'create table later ()'
+  on "$replica" 'systemctl stop patroni' # A rollback must not need healthy nodes.
   lab load
   exits 1 roll_back
   expect_output 'Every write since [0-9-]+ [0-9:]+ UTC is lost'
@@ -195,8 +198,10 @@ alter system reset old_snapshot_threshold;
 drop database closed;
 create view checkpoints as select checkpoints_timed from pg_stat_bgwriter;
 SQL
-  rehearsal_finds 'column .*checkpoints_timed.* does not exist'
-  ask "$primary" 'drop view checkpoints'
+  rehearsal_finds 'Cause: .*VIEW "public.checkpoints" in "postgres": column .*checkpoints_timed'
+  ask "$primary" 'drop view checkpoints; create table grants (item aclitem)'
+  rehearsal_finds 'Cause: .*aclitem.*public.grants.item in "postgres"'
+  ask "$primary" 'drop table grants'
 }
 
 # The new version then shows that each warning was true.
@@ -217,6 +222,8 @@ SQL
   upgrade ctl --param keep=none "${accepted[@]}"
   expect_whole 17
   expect_no_old_data
+  ctl updates
+  expect_output 'All hosts are up to date'
   expect_equal "what was to be lost" "$(ask "$primary" "select (select count(*) from pg_replication_slots where slot_name = 'archiver'),
     (select count(*) from pg_replication_origin), to_regproc('own')")" '0|0|'
 }

@@ -177,7 +177,8 @@ void copyHead(Plan& plan, const Procedure& procedure, const ClusterSnapshot& sna
     plan.definitionDigest = procedure.definitionDigest;
     plan.purpose = options.rollsBack.value.isEmpty() ? procedure.purpose : Purpose::Rollback;
     plan.rollsBack = options.rollsBack;
-    plan.pausesAtNoReturn = options.pausesAtNoReturn;
+    // Nothing new can be tested before a kept node is released.
+    plan.pausesAtNoReturn = options.pausesAtNoReturn && procedure.releasedFrom.isEmpty();
     plan.interruptionMax = procedure.interruptionMax;
     plan.policy = options.policy;
     plan.policy.repairs = procedure.repairs;
@@ -187,10 +188,12 @@ void copyHead(Plan& plan, const Procedure& procedure, const ClusterSnapshot& sna
     plan.speed = options.speed;
     plan.parameters = options.parameters;
     plan.cutsUsersOff = procedure.cutsUsersOff;
-    plan.userImpact = procedure.rehearsal.isEmpty()
-                          ? procedure.userImpact
-                          : detail::filledIn(procedure.userImpact, options.parameters, {});
+    plan.userImpact = procedure.userImpact;
     plan.undo = procedure.undo;
+    if (!procedure.rehearsal.isEmpty()) {
+        plan.userImpact = detail::filledIn(plan.userImpact, options.parameters, {});
+        plan.undo = detail::filledIn(plan.undo, options.parameters, {});
+    }
     plan.checks = procedure.checks;
     plan.obligations = procedure.obligations;
     plan.plannedAt = snapshot.takenAt;

@@ -133,6 +133,15 @@ Text scheduleText(const RunState& state, const RunView& view)
                            : Text::tr("Repeating the checks before the start");
 }
 
+/// What the last step has captured, such as the forecast of a rehearsal.
+Text resultText(const Plan& plan, const RunView& view)
+{
+    const QString id = plan.steps.empty() ? QString() : plan.steps.back().data.capture;
+    const auto found = std::ranges::find(view.values, id, &CapturedValue::id);
+    return found == view.values.end() ? Text()
+                                      : Text::join({found->title, Text(found->value)}, ": ");
+}
+
 Text successText(const procedure::Plan& plan, const RunState& state, const RunView& view)
 {
     if (view.hasBlockedFix) {
@@ -144,7 +153,7 @@ Text successText(const procedure::Plan& plan, const RunState& state, const RunVi
             .arg(plan.targetVersion.toString());
     }
     if (!isUpgraded(plan, state)) {
-        return Text::join({Text::tr("Finished"), afterRestore(plan)}, ". ");
+        return Text::join({Text::tr("Finished"), afterRestore(plan), resultText(plan, view)}, ". ");
     }
     if (plan.purpose == procedure::Purpose::Rollback) {
         return Text::tr("Finished: rolled back to %1").arg(targetsText(plan));

@@ -10,7 +10,7 @@ users:
   impact: "PostgreSQL is stopped while pg_upgrade runs. The rehearsal expects an outage of {expected-outage}."
 undo: >-
   Until the new version is started, a failure or a cancel brings the old one back by itself, and no write is lost. After that, you can
-  roll back onto the kept replica until you finish the upgrade, and lose the writes since.
+  roll back onto the kept replica ({keep}) until you finish the upgrade, and lose the writes since.
 rehearsal: {procedure: patroni-major-rehearsal, result: $expected-outage}
 keeps: {node: $keep, finish: patroni-major-finish}
 rollback: patroni-major-rollback

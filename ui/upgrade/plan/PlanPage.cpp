@@ -73,6 +73,21 @@ std::vector<procedure::CheckResult> openChecks(const UpgradeController& wizard)
     return results;
 }
 
+/// What the checks remark on the node that passes the point of no return. Afterwards it is too
+/// late.
+QString notesBeforeNoReturn(const UpgradeController& wizard, const procedure::Plan& plan)
+{
+    const procedure::PlanStep* point = procedure::noReturnStep(plan);
+    TextList notes;
+    for (const procedure::CheckResult& result : wizard.checks()) {
+        if (point != nullptr && result.node == point->node && result.severity == Severity::Info
+            && result.outcome == procedure::CheckOutcome::Failed) {
+            notes.append(result.text);
+        }
+    }
+    return translated(notes).join(u'\n');
+}
+
 KeyValueItem checksFact(const UpgradeController& wizard)
 {
     const QString key = PlanPage::tr("Checks");
@@ -115,6 +130,8 @@ std::vector<KeyValueItem> planFacts(const UpgradeController& wizard, const proce
          Text::join(service::unverifiedTitles(openChecks(wizard)), "; ").translated()},
         {PlanPage::tr("Risk"), translated(summary.risks + wizard.admission().risks).join(u'\n'),
          TextStyle::Body, Tone::Warn, Glyph::Triangle},
+        {PlanPage::tr("Note"), notesBeforeNoReturn(wizard, plan), TextStyle::Body, Tone::Warn,
+         Glyph::Info},
         {PlanPage::tr("Options"), plan.rollsBack.isEmpty() ? optionsText(wizard) : QString()},
         {PlanPage::tr("Earliest start"), timeText(plan.window.earliestStart)},
         {PlanPage::tr("Latest end"), timeText(plan.window.latestEnd)}};

@@ -160,8 +160,11 @@ major_begin_check_of_kept() {
 major_check_can_finish() {
   major_primary_on "$new" >/dev/null || exit
   [ "$members" -gt 2 ] || return 0
-  # Patroni 3.0 calls a replica that streams "running".
-  major_stored_members | grep -qE '^(Replica|[A-Za-z]+ Standby)[[:blank:]](streaming|running)[[:blank:]]' ||
+  case $(cat "$state/patroni-version") in
+    [12].* | 3.0.[0-3]) streams=running ;; # These do not tell whether a replica streams.
+    *) streams=streaming ;;
+  esac
+  major_stored_members | grep -qE "^(Replica|[A-Za-z]+ Standby)[[:blank:]]${streams}[[:blank:]]" ||
     die "No replica streams from the new primary, so this one is the only other copy of the data."
 }
 

@@ -196,12 +196,12 @@ major_start_new() {
 major_leave_tasks() (
   mkdir -p "$due"
   touch "$due/backup"
-  cleanup_task "$due/backup" "Take a new full backup of PostgreSQL $1. Then delete $due/backup."
+  cleanup_task "$due/backup" "Take a new full backup of PostgreSQL $1. Then remove the reminder $due/backup."
   grep -qsE "^archive_mode *= *'?(on|always|true|yes)" "$new_folder"/postgresql*.conf "$new_data"/postgresql*.conf ||
     exit 0
   touch "$due/archive"
   cleanup_task "$due/archive" "Give PostgreSQL $1 its own place in the WAL archive (pgBackRest: correct pg1-path \
-and run stanza-upgrade), or the log may fill the disk. Then delete $due/archive."
+and run stanza-upgrade), or the log may fill the disk. Then remove the reminder $due/archive."
 )
 
 # The last record that the replica has received says from when a rollback loses writes.

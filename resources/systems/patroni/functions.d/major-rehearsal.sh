@@ -8,6 +8,13 @@ major_package_names() {
   printf '%s\n' "$@" | sed -En "s/^(postgresql.*-|postgresql|.*_)$old(-.*)?\$/\\1$new\\2/p"
 }
 
+# NAME… Prints those that the host's index has. An index that knows none of the names would count as broken, so the
+# installed server is asked for too.
+major_packages_offered() (
+  server=$(postgres_package 2>/dev/null) || server=''
+  packages_offered ${server:+"$server"} "$@" | grep -vxFe "$server" || true
+)
+
 # Prints the newer major versions that this host can install.
 major_versions_offered() (
   versions_ahead=10
@@ -15,7 +22,7 @@ major_versions_offered() (
   old=$(cat "$data/PG_VERSION")
   names=$(for new in $(seq $((old + 1)) $((old + versions_ahead))); do major_package_names "$server"; done)
   # shellcheck disable=SC2086 # names of packages
-  [ -z "$names" ] || packages_offered $names 2>/dev/null | sed -E 's/[^0-9]*([0-9]+).*/\1/'
+  major_packages_offered $names 2>/dev/null | sed -E 's/[^0-9]*([0-9]+).*/\1/'
 )
 
 # Installs the new version of the server and of each extension that has one. The checks find what is still missing.
@@ -24,7 +31,7 @@ major_install() (
   # shellcheck disable=SC2086 # names of packages
   lacking=$(major_package_names $installed | grep -vxFe "$installed") || exit 0
   # shellcheck disable=SC2086
-  wanted=$(packages_offered $lacking)
+  wanted=$(major_packages_offered $lacking)
   [ -n "$wanted" ] || exit 0
   # Debian's package would otherwise create and start a cluster of its own.
   if [ -d /etc/postgresql-common ]; then
@@ -100,10 +107,20 @@ major_pg_upgrade() (
   said=$(run_as "$owner" "$new_bin/pg_upgrade" --link --jobs "$(nproc)" -b "$old_bin" -d "$from" -D "$to" \
     --username "$(major_install_user)" "$@" 2>&1) && exit
   printf '%s\n' "$said" | grep . | tail -n 12
-  # The reason for a failed check or restore is only in these files.
-  find "$work" "$to/pg_upgrade_output.d" -maxdepth 3 -type f \( -name '*.txt' -o -name 'pg_upgrade_*.log' \) \
-    -exec grep -hE -m 3 -A 1 '(ERROR|FATAL): |^In database' {} + 2>/dev/null | head -n 12
-  die "pg_upgrade has failed."
+  die "pg_upgrade has failed." "$(major_explain_failure "$said" "$work" "$to/pg_upgrade_output.d")"
+)
+
+# OUTPUT FOLDER… The objects that a check or the restore has failed on are named only in pg_upgrade's files.
+major_explain_failure() (
+  printf '%s\n' "$1" | awk 'lines-- > 0 { printf "%s ", $0 } /fatal$/ { getline; lines = 2 }'
+  shift
+  # shellcheck disable=SC2016 # awk's fields
+  find "$@" -maxdepth 3 -type f \( -name '*.txt' -o -name 'pg_upgrade_*.log' \) -exec awk '
+    /connecting to new database/ { database = $NF }
+    sub(/^pg_restore: creating /, "") { object = $0 }
+    sub(/^pg_restore: error: .*(ERROR|FATAL): +/, "") { print "Change or drop " object " in " database ": " $0 "." }
+    sub(/^In database: /, "") { database = $0; getline; print $1 " in \"" database "\"." }' {} + 2>/dev/null |
+    head -n 3 | paste -sd ' '
 )
 
 major_install_user() { sed -n 's/^--username=//p' "$state/initdb-options"; }
