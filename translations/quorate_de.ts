@@ -29667,8 +29667,8 @@ Weitere Hilfe
         <translation>Bis das zurückbehaltene Replikat Primärserver ist, startet ein Fehler oder Abbruch die aktualisierten Knoten wieder.</translation>
     </message>
     <message>
-        <source>Patroni is stopped, and the unit&apos;s drop-in quorate-major-upgrade.conf keeps it from starting</source>
-        <translation>Patroni ist gestoppt, und das Drop-in quorate-major-upgrade.conf der Unit verhindert seinen Start</translation>
+        <source>The unit&apos;s drop-in quorate-major-upgrade.conf may keep Patroni from starting</source>
+        <translation>Das Drop-in quorate-major-upgrade.conf der Unit verhindert möglicherweise den Start von Patroni</translation>
     </message>
     <message>
         <source>Stop the upgraded node for good</source>

@@ -289,7 +289,7 @@ private:
         m_state.watch.hosts[before.node] = {
             .inventory =
                 in.has("inventory") ? std::optional(in.strings("inventory")) : std::nullopt,
-            .disturbedAt = count(in, "disturbedAt", m_state.current + 1) - 1,
+            .disturbedAt = count(in, "disturbedAt", std::ssize(m_state.steps)) - 1,
             .isDeferred = in.booleanOr("deferred", false)};
         for (const QString& id : in.strings("toRepair")) {
             require(m_made.policy.repairs.contains(id), "hosts");

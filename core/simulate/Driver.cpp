@@ -56,8 +56,13 @@ bool leavesOutageOpen(const procedure::Plan& plan, const run::RunState& state,
                       const ModelCluster& cluster)
 {
     const auto outage = procedure::undoableOutageAt(plan, state.current);
+    const auto isOwed = [&cluster](const procedure::PlanStep& step) {
+        return step.opensObligation && cluster.owed().contains(*step.opensObligation);
+    };
     return outage && state.phase == run::RunPhase::Paused && state.current < outage->noReturn
-           && !cluster.owed().empty() && state.lease == run::LeaseState::Held;
+           && state.lease == run::LeaseState::Held
+           && std::any_of(plan.steps.begin() + outage->first, plan.steps.begin() + outage->noReturn,
+                          isOwed);
 }
 
 } // namespace

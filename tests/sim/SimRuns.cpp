@@ -175,6 +175,31 @@ int usualSizeOf(const AvailabilityRules& rules)
 
 enum class Down { None, One, All };
 
+procedure::PlanOptions optionsFor(const systems::Definition& system,
+                                  const procedure::Procedure& each, const procedure::Plan& like,
+                                  const Variables& chosen)
+{
+    procedure::PlanOptions options;
+    options.parameters = chosen;
+    options.backupFolder = QStringLiteral("backups");
+    options.variables = required(systems::settingVariables(system, {}));
+    for (const systems::Setting& setting : system.settings) {
+        if (setting.isHost) {
+            options.variables[variableName(setting.id)] = like.order.front().value;
+        }
+    }
+    for (const procedure::ParameterSpec& parameter : each.parameters) {
+        if (parameter.id == each.targetFrom) {
+            options.parameters[parameter.id] = versionsFor(each).second.toString();
+        } else if (parameter.type == procedure::ParameterType::Text
+                   && parameter.defaultValue.isEmpty()) {
+            options.parameters[parameter.id] =
+                parameter.example.isEmpty() ? like.order.front().value : parameter.example;
+        }
+    }
+    return options;
+}
+
 Result<procedure::Plan> planOfSystem(const systems::Definition& system,
                                      const procedure::Procedure& each, std::optional<int> nodes,
                                      Down down = Down::None, const OnPlanned& onPlanned = {},
@@ -196,24 +221,7 @@ Result<procedure::Plan> planOfSystem(const systems::Definition& system,
             like.roles[node].append(rule.role);
         }
     }
-    procedure::PlanOptions options;
-    options.parameters = chosen;
-    options.backupFolder = QStringLiteral("backups");
-    options.variables = required(systems::settingVariables(system, {}));
-    for (const systems::Setting& setting : system.settings) {
-        if (setting.isHost) {
-            options.variables[variableName(setting.id)] = like.order.front().value;
-        }
-    }
-    for (const procedure::ParameterSpec& parameter : each.parameters) {
-        if (parameter.id == each.targetFrom) {
-            options.parameters[parameter.id] = versions.second.toString();
-        } else if (parameter.type == procedure::ParameterType::Text
-                   && parameter.defaultValue.isEmpty()) {
-            options.parameters[parameter.id] =
-                parameter.example.isEmpty() ? like.order.front().value : parameter.example;
-        }
-    }
+    procedure::PlanOptions options = optionsFor(system, each, like, chosen);
     const ModelCluster model(like, like.plannedAt, 1);
     ClusterSnapshot snapshot{.identity = like.cluster, .takenAt = like.plannedAt};
     for (const ModelNode& node : model.nodes()) {

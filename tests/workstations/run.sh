@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/../.."
 
 readonly checks=(no-apt demo tests etcd jq archive wayland macos)
-readonly results=$PWD/build/workstations clone=/home/op/quorate releases=(bookworm trixie sid)
+readonly results=$PWD/build/workstations clone=/srv/quorate releases=(bookworm trixie sid)
 readonly steps=tests/workstations/steps.sh mounted=tests/workstations/mounted.sh
 if [[ -z ${QUORATE_WORKSTATIONS:-} ]]; then
   QUORATE_WORKSTATIONS=$(mktemp -d /var/tmp/quorate-workstations.XXXXXX)

@@ -429,6 +429,17 @@ void adjustOrder(Plan& plan, const quorum::Assessment& assessment, const PlanOpt
     }
 }
 
+void noteUnprovedVoters(Plan& plan, const quorum::Assessment& assessment)
+{
+    if (plan.voters > 1 && !assessment.proofMissing.isEmpty()) {
+        plan.warnings.push_back(
+            {QStringLiteral("voters-not-proved"), Severity::Info,
+             Text::tr("Quorate cannot verify which nodes vote, so the run will stop after draining "
+                      "a node and will not take it offline. To avoid this, connect with %1.")
+                 .arg(assessment.proofMissing)});
+    }
+}
+
 } // namespace
 
 Result<Plan> detail::remakePlan(const Plan& recorded, const Procedure& procedure,
@@ -533,13 +544,7 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     dropNeedlessWarnings(plan, snapshot);
     markNoReturn(plan, procedure.noReturn);
     detail::addNotices(plan, procedure, assessment.leader);
-    if (plan.voters > 1 && !assessment.proofMissing.isEmpty()) {
-        plan.warnings.push_back(
-            {QStringLiteral("voters-not-proved"), Severity::Info,
-             Text::tr("Quorate cannot verify which nodes vote, so the run will stop after draining "
-                      "a node and will not take it offline. To avoid this, connect with %1.")
-                 .arg(assessment.proofMissing)});
-    }
+    noteUnprovedVoters(plan, assessment);
     return plan;
 }
 

@@ -444,10 +444,12 @@ void Flow::foundNotDone()
     if (isUnconfirmedAhead(m_plan, m_state)) {
         progress().attempts = 0; // the job never began, so the step is like any other
     }
+    // A repeatable step with a single attempt must not lose it to a request that never arrived.
+    const bool isResent = step().repeatable && m_state.engine >= EngineVersion::ChecksEarly;
     if (m_state.newKey && m_state.tries > 0 && progress().state == StepState::Failed) {
         // The act failed, and nobody has asked for a retry.
         failOperation(makeError(ErrorKind::Server, {}, progress().result));
-    } else if (m_state.tries >= std::max(step().retry.attemptsMax, 1)) {
+    } else if (m_state.tries >= std::max(step().retry.attemptsMax, isResent ? 2 : 1)) {
         failOperation(makeError(
             ErrorKind::Server, QStringLiteral("not-begun"),
             Text::tr("The request was sent %n times, but the node did not start the action",

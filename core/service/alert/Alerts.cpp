@@ -424,8 +424,8 @@ Async<bool> Alerts::send(const Alert& alert, const AlertSettings& settings)
     if (const auto added = addedAuthorities(m_store);
         !added.empty() && !settings.webhook.isEmpty()) {
         trust.findRoot = os::rootFinder();
-        trust.authorities += net::systemAuthorities()
-                             + QSslCertificate::fromData(certificate::chainPem(added));
+        trust.authorities +=
+            net::systemAuthorities() + QSslCertificate::fromData(certificate::chainPem(added));
     }
     if (!StoredWebhook::isAbridged(settings.webhook)) {
         return m_courier.send(alert, settings, trust);

@@ -20,7 +20,7 @@ parameters:
   - {id: keep, type: text, title: The kept replica (Quorate fills it in), default: ""}
   - {id: stabilisation, type: duration, title: How long the cluster must stay healthy afterwards (at least 10 s), default: 10 s}
 obligations:
-  - {id: fenced, title: "Patroni is stopped, and the unit's drop-in quorate-major-upgrade.conf keeps it from starting"}
+  - {id: fenced, title: "The unit's drop-in quorate-major-upgrade.conf may keep Patroni from starting"}
 steps:
   - outage:
       steps:

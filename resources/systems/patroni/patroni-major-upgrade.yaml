@@ -28,7 +28,7 @@ values:
   - {id: kept-address, title: Address of the kept replica, format: '\S+:[0-9]+'}
 obligations:
   - {id: paused, title: "Patroni is paused, so it cannot fail over. Resume it with patronictl"}
-  - {id: fenced, title: "Patroni is stopped, and the unit's drop-in quorate-major-upgrade.conf keeps it from starting"}
+  - {id: fenced, title: "The unit's drop-in quorate-major-upgrade.conf may keep Patroni from starting"}
   - {id: pooler, title: PgBouncer may be paused. Resume it with the signal USR2}
 steps:
   # The schema may have changed since the rehearsal whose result the operator has seen.

@@ -71,8 +71,8 @@ major_copy_primary() (
   sync -f "$3"
 )
 
-# PROGRAMS DATA CONFIGURATION. Patroni would take a new copy for a crashed primary, and recover it as one, after which it
-# can never stream. So its first start is made here, as a standby that nobody can reach.
+# PROGRAMS DATA CONFIGURATION. Patroni would take a new copy for a crashed primary and recover it as one, after which
+# it can never stream. So its first start is made here, as a standby that nobody can reach.
 major_settle_copy() (
   hours=24
   options="-c data_directory=$2 -c listen_addresses= -c unix_socket_directories=$work -c hot_standby=on"
