@@ -82,7 +82,7 @@ case_first_upgrade() {
   on 1 'dpkg --install /var/tmp/haproxy*.deb'
   lab repository "$(packages haproxy)"
   follow evidence.md 3
-  for page in alerts updates restore members products team troubleshooting; do follow "$page.md"; done
+  for page in alerts updates restore members team troubleshooting; do follow "$page.md"; done
   on 2 'systemctl -q disable etcd'
   follow preflight.md 1
   remove_from_hosts
