@@ -11,7 +11,8 @@ start_host() { # packages…
   [[ $profile != newest ]] || on 1 "$(printf 'rm /usr/bin/%s; dpkg-divert --quiet --local --rename --remove /usr/bin/%s\n' sleep{,} echo{,} false{,} id{,})"
   lab put 1 /opt/library "$source_dir"/resources/standard/*.sh
   lab put 1 /opt/node "$source_dir"/resources/node/*.sh
-  for name in keepalived patroni; do lab put 1 "/opt/systems/$name" "$source_dir/resources/systems/$name"/{functions.sh,system.yaml}; done
+  for name in keepalived kubeadm patroni; do lab put 1 "/opt/systems/$name" "$source_dir/resources/systems/$name"/{functions.sh,system.yaml}; done
+  lab put 1 /opt/systems/kubeadm/functions.d "$source_dir/resources/systems/kubeadm/functions.d/crio.sh"
   lab put 1 /opt/tests "$source_dir"/tests/library/*.sh
 }
 try() { on 1 "sh /opt/tests/on-host.sh /opt/library $*"; }
