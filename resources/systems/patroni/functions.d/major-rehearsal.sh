@@ -112,14 +112,14 @@ major_pg_upgrade() (
 
 # OUTPUT FOLDER… The objects that a check or the restore has failed on are named only in pg_upgrade's files.
 major_explain_failure() (
-  printf '%s\n' "$1" | awk 'lines-- > 0 { printf "%s ", $0 } /fatal$/ { getline; lines = 2 }'
+  printf '%s\n' "$1" | tr '\n' ' ' | sed -En 's/.*(Your installation [^.]*\.).*/\1 /p'
   shift
   # shellcheck disable=SC2016 # awk's fields
   find "$@" -maxdepth 3 -type f \( -name '*.txt' -o -name 'pg_upgrade_*.log' \) -exec awk '
     /connecting to new database/ { database = $NF }
     sub(/^pg_restore: creating /, "") { object = $0 }
     sub(/^pg_restore: error: .*(ERROR|FATAL): +/, "") { print "Change or drop " object " in " database ": " $0 "." }
-    sub(/^In database: /, "") { database = $0; getline; print $1 " in \"" database "\"." }' {} + 2>/dev/null |
+    sub(/^In database: /, "") { database = $0; getline; print "See " $1 " in \"" database "\"." }' {} + 2>/dev/null |
     head -n 3 | paste -sd ' '
 )
 
