@@ -29251,8 +29251,8 @@ Weitere Hilfe
         <translation>%1 wird seit %3 auf %2 zurückbehalten</translation>
     </message>
     <message>
-        <source>%1 is kept on %2 as the way back from an upgrade</source>
-        <translation>%1 wird als Rückweg aus einem Upgrade auf %2 zurückbehalten</translation>
+        <source>%1 is kept on %2 so that an upgrade can be rolled back</source>
+        <translation>%1 wird für das Rollback eines Upgrades auf %2 zurückbehalten</translation>
     </message>
     <message>
         <source>Finish that upgrade or roll it back first</source>
@@ -29275,8 +29275,8 @@ Weitere Hilfe
         <translation>Setzen Sie den Parameter „%1“ auf ein Replikat, oder lassen Sie ihn leer</translation>
     </message>
     <message>
-        <source>%1 is the only replica, so choose between a way back and redundancy</source>
-        <translation>%1 ist das einzige Replikat; wählen Sie daher zwischen Rückweg und Redundanz</translation>
+        <source>%1 is the only replica, so choose between rollback and redundancy</source>
+        <translation>%1 ist das einzige Replikat; wählen Sie daher zwischen Rollback und Redundanz</translation>
     </message>
     <message>
         <source>Set the parameter &quot;%1&quot; to %2 to keep it on the former version until you finish the upgrade, or to &quot;none&quot; to rebuild it at once</source>
@@ -29415,8 +29415,8 @@ Weitere Hilfe
         <translation>das Upgrade auf eine neue Hauptversion nur proben</translation>
     </message>
     <message>
-        <source>finish an upgrade that has kept a node, and so give up its way back</source>
-        <translation>ein Upgrade abschließen, das einen Knoten zurückbehalten hat, und damit den Rückweg aufgeben</translation>
+        <source>finish an upgrade that has kept a node, after which it cannot be rolled back</source>
+        <translation>ein Upgrade abschließen, das einen Knoten zurückbehalten hat, wonach kein Rollback mehr möglich ist</translation>
     </message>
     <message>
         <source>The new version&apos;s folders can be created</source>
@@ -29703,8 +29703,8 @@ Weitere Hilfe
         <translation>Bis die neue Version gestartet ist, bringt ein Fehler oder Abbruch die alte von selbst zurück, und kein Schreibvorgang geht verloren. Danach ist bis zum Abschluss des Upgrades ein Rollback auf das zurückbehaltene Replikat ({keep}) möglich; dabei gehen die Schreibvorgänge seither verloren.</translation>
     </message>
     <message>
-        <source>Replica to keep on the old version as the way back, or none (empty: Quorate chooses)</source>
-        <translation>Replikat, das als Rückweg auf der alten Version bleibt, oder none (leer: Quorate wählt)</translation>
+        <source>Replica to keep on the old version for a rollback, or none (empty: Quorate chooses)</source>
+        <translation>Replikat, das für ein Rollback auf der alten Version bleibt, oder none (leer: Quorate wählt)</translation>
     </message>
     <message>
         <source>Expected outage (empty: as rehearsed)</source>
@@ -29735,8 +29735,8 @@ Weitere Hilfe
         <translation>Patroni stoppen</translation>
     </message>
     <message>
-        <source>Choose this replica as the way back</source>
-        <translation>Dieses Replikat als Rückweg wählen</translation>
+        <source>Reserve this replica for a rollback</source>
+        <translation>Dieses Replikat für ein Rollback reservieren</translation>
     </message>
     <message>
         <source>Pause PgBouncer if it is there</source>
@@ -32879,8 +32879,8 @@ Weitere Hilfe
         <translation>Probelauf…</translation>
     </message>
     <message>
-        <source>Finishing gives up this way back. Rolling back loses every write since the upgrade.</source>
-        <translation>Der Abschluss gibt diesen Rückweg auf. Ein Rollback verliert alle Schreibvorgänge seit dem Upgrade.</translation>
+        <source>After finishing, you cannot roll back. Rolling back loses every write since the upgrade.</source>
+        <translation>Nach dem Abschluss ist kein Rollback mehr möglich. Ein Rollback verliert alle Schreibvorgänge seit dem Upgrade.</translation>
     </message>
     <message>
         <source>Finish upgrade…</source>

@@ -16,7 +16,7 @@ Error KeptNode::refusal() const
 {
     return makeError(
         ErrorKind::Precondition, QStringLiteral("node-kept"),
-        Text::tr("%1 is kept on %2 as the way back from an upgrade").arg(node.value, version),
+        Text::tr("%1 is kept on %2 so that an upgrade can be rolled back").arg(node.value, version),
         Text::tr("Finish that upgrade or roll it back first"));
 }
 

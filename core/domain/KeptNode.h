@@ -10,7 +10,7 @@ namespace quorate {
 inline constexpr QLatin1String kKeptPrefix("kept:");
 inline constexpr QLatin1String kRehearsalPrefix("rehearsal:");
 
-/// A node that an upgrade has left stopped on the former version, as its way back. It is neither
+/// A node that an upgrade has left stopped on the former version, for a rollback. It is neither
 /// broken nor in service. Only the upgrade's two endings may touch it.
 struct KeptNode {
     NodeId node{};

@@ -278,7 +278,7 @@ case_two_nodes() {
   remember
   ctl "${to_17[@]}" --rehearse
   exits 1 upgrade ctl --accept synchronous-writes
-  expect_output 'choose between a way back and redundancy'
+  expect_output 'choose between rollback and redundancy'
   start_pooled_client
   part fails_after_linking --param "keep=host-$replica" --accept synchronous-writes
   lab load

@@ -368,7 +368,8 @@ Commands upgradeCommands()
               {{"--plan", "FILE", Text::tr("the plan file")},
                {"--rehearse", "", Text::tr("only rehearse the upgrade to a new major version")},
                {"--finish", "",
-                Text::tr("finish an upgrade that has kept a node, and so give up its way back")},
+                Text::tr("finish an upgrade that has kept a node, after which it cannot be rolled "
+                         "back")},
                kConfirmOption},
               starting,
               planOptions()}),

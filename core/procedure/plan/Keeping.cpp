@@ -38,13 +38,12 @@ Result<QString> nodeToKeep(const QString& parameter, const QString& given,
         return QString(kNoNode);
     }
     if (others.size() == 1) {
-        return refuse(
-            "keep-undecided",
-            Text::tr("%1 is the only replica, so choose between a way back and redundancy")
-                .arg(others.front()->id.value),
-            Text::tr("Set the parameter \"%1\" to %2 to keep it on the former version "
-                     "until you finish the upgrade, or to \"none\" to rebuild it at once")
-                .arg(parameter, others.front()->id.value));
+        return refuse("keep-undecided",
+                      Text::tr("%1 is the only replica, so choose between rollback and redundancy")
+                          .arg(others.front()->id.value),
+                      Text::tr("Set the parameter \"%1\" to %2 to keep it on the former version "
+                               "until you finish the upgrade, or to \"none\" to rebuild it at once")
+                          .arg(parameter, others.front()->id.value));
     }
     std::ranges::stable_sort(others, {}, [](const NodeRecord* node) {
         return node->last->self.service.canTakeOver.value_or(true);

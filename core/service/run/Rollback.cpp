@@ -161,7 +161,7 @@ std::map<QString, QString> rollbackParameters(const procedure::Procedure& rollba
     return values;
 }
 
-/// The kept node is the only way back, and it is used up by either ending.
+/// A rollback needs the kept node, which finishing or an earlier rollback has used up.
 Result<PlanRequest> rollbackOntoKeptNode(const RunService& runs, const UpgradeService& upgrades,
                                          const procedure::Procedure& used, const run::RunView& view)
 {

@@ -18,7 +18,7 @@ stabilisation: $stabilisation
 checks: [all-nodes-ready, no-disagreements, no-foreign-work, node-conditions]
 parameters:
   - {id: version, type: text, title: New major version, format: '[1-9][0-9]', example: "17"}
-  - {id: keep, type: text, title: "Replica to keep on the old version as the way back, or none (empty: Quorate chooses)", default: ""}
+  - {id: keep, type: text, title: "Replica to keep on the old version for a rollback, or none (empty: Quorate chooses)", default: ""}
   - {id: update-extensions, type: flag, title: Update the extensions in every database afterwards, default: false}
   - {id: stabilisation, type: duration, title: How long the cluster must stay healthy afterwards (at least 10 s), default: 10 s}
   - {id: expected-outage, type: text, title: "Expected outage (empty: as rehearsed)", default: ""}
@@ -73,7 +73,7 @@ steps:
             nodes: $keep
             optional: true
             steps:
-              - {do: run, action: major-mark-kept, capture: kept-address, title: Choose this replica as the way back, expected: 1 s, limit: 1 min}
+              - {do: run, action: major-mark-kept, capture: kept-address, title: Reserve this replica for a rollback, expected: 1 s, limit: 1 min}
         - on-nodes:
             kinds: [member, database, delayed, delayed-database]
             steps:

@@ -94,15 +94,14 @@ void addSeriesOffers(const product::VersionOffer& offer,
 
 std::vector<UpgradeOffer> endingOffers(const KeptNode& kept, TimePoint now)
 {
-    return {
-        {.title = kept.sentence(now).translated(),
-         .detail = OffersCard::tr(
-             "Finishing gives up this way back. Rolling back loses every write since the upgrade."),
-         .action = OffersCard::tr("Finish upgrade…"),
-         .ending = service::KeptEnding::Finish},
-        {.action = OffersCard::tr("Roll back…"),
-         .ending = service::KeptEnding::RollBack,
-         .continuesRow = true}};
+    return {{.title = kept.sentence(now).translated(),
+             .detail = OffersCard::tr("After finishing, you cannot roll back. Rolling back loses "
+                                      "every write since the upgrade."),
+             .action = OffersCard::tr("Finish upgrade…"),
+             .ending = service::KeptEnding::Finish},
+            {.action = OffersCard::tr("Roll back…"),
+             .ending = service::KeptEnding::RollBack,
+             .continuesRow = true}};
 }
 
 void addPatchOffer(const UpdateSurvey& hosts, const ProcedureId& procedure, TimePoint now,
