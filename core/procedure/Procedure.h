@@ -172,6 +172,7 @@ struct Procedure {
     QByteArrayList formerSha256{};
     QByteArrayList formerDefinitionSha256{}; ///< earlier files that count as the same definition
     HostKinds kinds{};                       ///< of that definition
+    QStringList blockKinds{};                ///< for the blocks that name no kinds themselves
     Purpose purpose = Purpose::Maintenance;
     QStringList repairs{};     ///< as in quorum::Policy
     Millis interruptionMax{0}; ///< as in Plan

@@ -150,7 +150,7 @@ const QStringList& procedure()
         words("format id title system platform source versions users needs-package wants-backup "
               "capabilities stabilisation target parameters obligations checks steps undo "
               "requires method downgrade other-paths from values former-sha256 "
-              "purpose repairs rollback no-return keeps releases rehearsal");
+              "purpose repairs rollback no-return keeps releases rehearsal kinds");
     return list;
 }
 const QStringList& source()

@@ -222,6 +222,9 @@ Attention attentionFor(const procedure::Plan& plan, const RunState& state, const
         && !attention.error->cure.isEmpty()) {
         attention.next = Text::sentences({attention.error->cure});
     }
+    if (code == QLatin1String("point-of-no-return") && step.span == procedure::Span::Outage) {
+        attention.next = Text::tr("Resume to start the outage, or cancel the run.");
+    }
     return attention;
 }
 

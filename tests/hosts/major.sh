@@ -359,6 +359,14 @@ expect_no_harm() {
   expect_no_match "two primaries" 'two primaries' lab/load.log
 }
 
+ends_upgraded() {
+  ctl_wait
+  expect_no_harm
+  expect_kept
+  finish
+  expect_whole 17
+}
+
 case_killed() {
   local step steps=("${steps_before_no_return[@]}" "${steps_after_no_return[@]}")
   start_with_holds plain
@@ -375,11 +383,7 @@ case_killed() {
     kill_driver_at "$step"
     ctl_start run resume
   done
-  ctl_wait
-  expect_no_harm
-  expect_kept
-  finish
-  expect_whole 17
+  ends_upgraded
 }
 
 returns_after_power_cut() { # event
@@ -412,11 +416,7 @@ case_power_cut_after_no_return() {
   for event in start_new resume_pooler resume_patroni analyse keep pg_basebackup rebuild restore_strict_mode; do
     cut_power_at "$event"
   done
-  ctl_wait
-  expect_no_harm
-  expect_kept
-  finish
-  expect_whole 17
+  ends_upgraded
 }
 
 run_case "$@"

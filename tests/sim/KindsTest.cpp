@@ -98,7 +98,8 @@ protected:
                + action + "}, {do: wait-back, title: B, limit: 5 min}]}},";
     }
 
-    Result<procedure::Plan> planned(const QByteArray& blocks = each("install"))
+    Result<procedure::Plan> planned(const QByteArray& blocks = each("install"),
+                                    const QByteArray& fields = {})
     {
         const QByteArray text =
             R"(format: 1
@@ -114,7 +115,7 @@ checks: [{id: quorum-margin, severity: error, title: T, cure: C}]
 steps: [{on-one: {steps: [{do: run, action: note, title: N, limit: 2 min}]}},)"
             + blocks
             + "{once: {steps: [{do: wait-all-ready, title: A, limit: 5 min}]}}]\nneeds-package: "
-            + (blocks.contains("install") ? "true" : "false");
+            + (blocks.contains("install") ? "true\n" : "false\n") + fields;
         return procedure::parseProcedure(text, u"db.yaml"_s,
                                          [this](const QString&) { return &definition; })
             .and_then([this](const procedure::Procedure& read) {
@@ -277,6 +278,14 @@ TEST_F(Kinds, EachSelectsByKindAndRole)
     EXPECT_EQ(planned(each("restart", "kinds: [lerner], ")).error().code, u"bad-procedure"_s);
     options.nodes = {host(1), host(2)};
     EXPECT_EQ(planned(each("restart", "kinds: [member], ")).error().code, u"wrong-cluster"_s);
+}
+
+TEST_F(Kinds, AProcedureNamesThemForTheBlocksThatDoNot)
+{
+    connect("witness member member");
+    expectSafe(planned(each("restart"), "kinds: [member]"), {host(2), host(3)});
+    expectSafe(planned(each("restart", "kinds: [witness], "), "kinds: [member]"), {host(1)});
+    EXPECT_EQ(planned(each("restart"), "kinds: [lerner]").error().code, u"bad-procedure"_s);
 }
 
 TEST_F(Kinds, TheSummaryListsTheNodesAsTheirTurnsCome)

@@ -2,6 +2,7 @@
 // The procedures of the shipped system definitions, and a planted bug for each availability rule.
 #include "core/domain/Hooks.h"
 #include "core/simulate/ModelAnswers.h"
+#include "core/system/Folders.h"
 #include "tests/sim/SimRuns.h"
 #include "tests/support/Test.h"
 #include "tests/unit/run/RunPlans.h"
@@ -265,6 +266,19 @@ TEST(Mutation, InventoryNotCompared)
 {
     EXPECT_TRUE(isFoundBySingleFaults(test::primaryPlan(2), {.whole = false}, "not-whole"));
     EXPECT_FALSE(isFoundBySingleFaults(test::primaryPlan(2), kAll, "not-whole"));
+}
+
+TEST(MajorUpgrade, BeginsWithTheStepsOfItsRehearsal)
+{
+    const auto patroni = systems::readDefinition(u":/quorate/systems/patroni"_s).value();
+    std::map<QString, std::vector<procedure::Block>> blocks;
+    for (const Result<procedure::Procedure>& each : systems::readProcedures(*patroni)) {
+        blocks[each.value().id.value] = each.value().blocks;
+    }
+    const auto& rehearsal = blocks.at(u"patroni-major-rehearsal"_s);
+    const auto rest = std::ranges::mismatch(blocks.at(u"patroni-major-upgrade"_s), rehearsal);
+    ASSERT_EQ(rest.in2, rehearsal.end());
+    EXPECT_EQ(rest.in1->kind, procedure::BlockKind::Outage);
 }
 
 TEST(Repairs, AreAdmittedWhileNodesAreDown)

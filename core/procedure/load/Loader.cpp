@@ -303,6 +303,7 @@ Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const Syst
     out.checks = detail::readChecks(report, in, out);
     out.undo = in.has(word("undo")) ? in.prose(word("undo"))
                                     : Text::tr("The procedure does not describe how to roll back.");
+    out.blockKinds = detail::readKinds(in, out);
     const yaml::Node& steps = in.sequence(word("steps"));
     if (!report.error || system != nullptr) {
         out.blocks = detail::readBlocks(report, steps, out, system);

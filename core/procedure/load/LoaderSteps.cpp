@@ -346,13 +346,7 @@ NodeChoice StepReader::nodeChoice(yaml::MapReader& in)
                       .role = optionalText(in, "role"),
                       .fact = optionalText(in, "fact"),
                       .isOptional = in.flagOr(word("optional"), false),
-                      .kinds = in.texts(word("kinds"))};
-    for (const QString& kind : choice.kinds) {
-        if (kind != kOrdinaryKind && !m_head.kinds.contains(kind)) {
-            in.reject(word("kinds"),
-                      Text::tr("the system definition has no kind \"%1\"").arg(kind.left(60)));
-        }
-    }
+                      .kinds = in.has(word("kinds")) ? readKinds(in, m_head) : m_head.blockKinds};
     if (in.textOr(word("nodes"), {}).startsWith(u'$')) {
         choice.which = NodeChoice::Which::Named;
         choice.named = nodeParameter(in, word("nodes"));
@@ -459,6 +453,18 @@ std::vector<Block> StepReader::topBlocks(const yaml::Node& list)
 }
 
 } // namespace
+
+QStringList readKinds(yaml::MapReader& in, const Procedure& head)
+{
+    QStringList kinds = in.texts(word("kinds"));
+    for (const QString& kind : kinds) {
+        if (kind != kOrdinaryKind && !head.kinds.contains(kind)) {
+            in.reject(word("kinds"),
+                      Text::tr("the system definition has no kind \"%1\"").arg(kind.left(60)));
+        }
+    }
+    return kinds;
+}
 
 std::vector<Block> readBlocks(yaml::Report& report, const yaml::Node& list, const Procedure& head,
                               const SystemActions* system)

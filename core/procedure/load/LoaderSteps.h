@@ -7,6 +7,9 @@
 
 namespace quorate::procedure::detail {
 
+/// Reads the field `kinds` of a procedure or of a block.
+QStringList readKinds(yaml::MapReader& in, const Procedure& head);
+
 /// Reads a procedure's `steps`, a list of blocks. Errors go to `report`.
 std::vector<Block> readBlocks(yaml::Report& report, const yaml::Node& list, const Procedure& head,
                               const SystemActions* system);

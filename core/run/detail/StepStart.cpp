@@ -284,15 +284,11 @@ bool StepStart::pausesAtNoReturn()
     if (point - m_plan.steps.begin() > endOfWork(m_plan, m_state.current)) {
         return false;
     }
-    const QString code = QStringLiteral("point-of-no-return");
-    if (point->span == procedure::Span::Outage) {
-        m_flow.pause(code, Text::tr("The outage has not begun"));
-        m_state.attention->next = Text::tr("Resume to start the outage, or cancel the run.");
-        return true;
-    }
-    m_flow.pause(
-        code,
-        Text::tr("\"%1\" on %2 cannot be rolled back").arg(point->title, placeOf(m_plan, *point)));
+    m_flow.pause(QStringLiteral("point-of-no-return"),
+                 point->span == procedure::Span::Outage
+                     ? Text::tr("The outage has not begun")
+                     : Text::tr("\"%1\" on %2 cannot be rolled back")
+                           .arg(point->title, placeOf(m_plan, *point)));
     return true;
 }
 

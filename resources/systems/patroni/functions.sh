@@ -470,6 +470,14 @@ postgres_runs_as_primary() {
     case $title in postgres | postmaster) ;; *) false ;; esac
 }
 
+# Prints "ROLE<tab>STATE<tab>HOST[:PORT]<tab>NAME" for each member in Patroni's store.
+patroni_stored_members() (
+  table=$(patroni_ctl_with_store list -f tsv) || exit
+  printf '%s\n' "$table" | awk -F '\t' -v OFS='\t' '
+    NR == 1 { for (i = 1; i <= NF; i++) at[$i] = i; next }
+    { print $at["Role"], $at["State"], $at["Host"], $at["Member"] }'
+)
+
 # The store itself must name another leader.
 # The processes are killed, because a suspended one that was resumed could commit again.
 patroni_stop_former_primary() (
@@ -480,8 +488,7 @@ patroni_stop_former_primary() (
     echo "No primary runs on this node."
     exit 0
   }
-  leader=$(patroni_ctl_with_store list -f tsv | awk -F '\t' 'NR == 1 { for (i = 1; i <= NF; i++) at[$i] = i; next }
-    $at["Role"] == "Leader" && $at["State"] == "running" { print $at["Member"] }')
+  leader=$(patroni_stored_members | awk -F '\t' '$1 == "Leader" && $2 == "running" { print $4 }')
   [ -n "$leader" ] && [ -n "$member_name" ] ||
     die "Patroni's store does not confirm another running primary, so this one was left alone." \
       "If you are sure, run \"systemctl kill --signal KILL $unit\" here."

@@ -13,19 +13,18 @@ checks: [no-foreign-work]
 parameters:
   - {id: keep, type: text, title: The kept replica (Quorate fills it in), default: ""}
   - {id: stabilisation, type: duration, title: How long the cluster must stay healthy afterwards (at least 10 s), default: 10 s}
+kinds: [member, database, delayed, delayed-database]
 steps:
   - on-nodes:
       nodes: $keep
       steps:
         - {do: run, action: major-rebuild-kept, point-of-no-return: true, title: Copy the new primary, expected: 30 s, limit: 24 h}
   - on-nodes:
-      kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: major-restore-strict-mode, title: Restore strict synchronous mode if it was on, expected: 1 s, limit: 2 min}
   - once:
       steps:
         - {do: wait-all-ready, title: Wait until the cluster is healthy, expected: 15 s, limit: 15 min}
   - on-nodes:
-      kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: major-delete-old, title: Delete the old version's data, expected: 2 s, limit: 60 min}

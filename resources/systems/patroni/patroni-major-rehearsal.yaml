@@ -13,9 +13,9 @@ parameters:
 values:
   - {id: release, title: Release of the new version, format: '[0-9][0-9a-z.]*'}
   - {id: forecast, title: Expected outage}
+kinds: [member, database, delayed, delayed-database]
 steps:
   - on-nodes:
-      kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: major-prepare, phase: Rehearse, title: Install the new version beside the old one, expected: 20 s, limit: 60 min, retry: {attempts-max: 1}}
   # The primary comes first, because it has the most to find.
@@ -26,7 +26,6 @@ steps:
   - on-nodes:
       nodes: followers
       optional: true
-      kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: major-review, capture: release, title: Look for what would fail or be lost, expected: 3 s, limit: 30 min, retry: {attempts-max: 1}}
   - on-nodes:

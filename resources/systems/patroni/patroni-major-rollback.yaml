@@ -21,11 +21,11 @@ parameters:
   - {id: stabilisation, type: duration, title: How long the cluster must stay healthy afterwards (at least 10 s), default: 10 s}
 obligations:
   - {id: fenced, title: "The unit's drop-in quorate-major-upgrade.conf may keep Patroni from starting"}
+kinds: [member, database, delayed, delayed-database]
 steps:
   - outage:
       steps:
         - on-nodes:
-            kinds: [member, database, delayed, delayed-database]
             except: $keep
             steps:
               - {do: run, action: major-abandon, opens: fenced, title: Stop the upgraded node for good, expected: 3 s, limit: 5 min, retry: {attempts-max: 1}}
@@ -34,7 +34,6 @@ steps:
             steps:
               - {do: run, action: major-promote, point-of-no-return: true, title: Promote the kept replica, expected: 10 s, limit: 30 min}
         - on-nodes:
-            kinds: [member, database, delayed, delayed-database]
             except: $keep
             steps:
               - {do: run, action: major-rebuild-old, closes: fenced, title: Move the upgraded data aside and copy the primary, expected: 30 s, limit: 24 h}
@@ -43,12 +42,10 @@ steps:
             steps:
               - {do: run, action: major-restore-strict-mode, title: Restore strict synchronous mode if it was on, expected: 1 s, limit: 2 min}
         - on-nodes:
-            kinds: [member, database, delayed, delayed-database]
             except: $keep
             steps:
               - {do: run, action: major-rejoin, when: undoing, closes: fenced, title: Start Patroni again, limit: 5 min}
         - {do: wait-all-ready, title: Wait until the cluster is healthy, expected: 15 s, limit: 15 min}
   - on-nodes:
-      kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: major-delete-linked, title: Delete what the upgrade has left, expected: 2 s, limit: 60 min}

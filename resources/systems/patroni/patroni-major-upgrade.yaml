@@ -30,10 +30,10 @@ obligations:
   - {id: paused, title: "Patroni is paused, so it cannot fail over. Resume it with patronictl"}
   - {id: fenced, title: "The unit's drop-in quorate-major-upgrade.conf may keep Patroni from starting"}
   - {id: pooler, title: PgBouncer may be paused. Resume it with the signal USR2}
+kinds: [member, database, delayed, delayed-database]
 steps:
   # The schema may have changed since the rehearsal whose result the operator has seen.
   - on-nodes:
-      kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: major-prepare, phase: Rehearse, title: Install the new version beside the old one, expected: 20 s, limit: 60 min, retry: {attempts-max: 1}}
   # The primary comes first, because it has the most to find.
@@ -44,7 +44,6 @@ steps:
   - on-nodes:
       nodes: followers
       optional: true
-      kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: major-review, capture: release, title: Look for what would fail or be lost, expected: 3 s, limit: 30 min, retry: {attempts-max: 1}}
   - on-nodes:
@@ -65,7 +64,6 @@ steps:
             steps:
               - {do: run, action: major-pause, phase: Stop, opens: paused, title: Pause Patroni, expected: 5 s, limit: 15 min}
         - on-nodes:
-            kinds: [member, database, delayed, delayed-database]
             nodes: followers
             steps:
               - {do: run, action: major-detach, opens: fenced, title: Stop Patroni, expected: 2 s, limit: 2 min, retry: {attempts-max: 1}}
@@ -75,7 +73,6 @@ steps:
             steps:
               - {do: run, action: major-mark-kept, capture: kept-address, title: Reserve this replica for a rollback, expected: 1 s, limit: 1 min}
         - on-nodes:
-            kinds: [member, database, delayed, delayed-database]
             steps:
               - {do: run, action: major-pause-pooler, opens: pooler, title: Pause PgBouncer if it is there, expected: 1 s, limit: 1 min, retry: {attempts-max: 1}}
         - on-nodes:
@@ -85,7 +82,6 @@ steps:
               - {do: run, action: major-convert, phase: Upgrade, title: Run pg_upgrade, expected: 10 s, limit: 12 h}
               - {do: run, action: major-start-new, point-of-no-return: true, closes: fenced, title: Start the new version, expected: 3 s, limit: 15 min}
         - on-nodes:
-            kinds: [member, database, delayed, delayed-database]
             steps:
               - {do: run, action: major-resume-pooler, closes: pooler, title: Resume PgBouncer if it is there, expected: 1 s, limit: 2 min}
         - on-nodes:
@@ -99,7 +95,6 @@ steps:
             steps:
               - {do: run, action: major-keep, phase: Replicas, closes: fenced, title: Stop the replica and keep it, expected: 2 s, limit: 15 min}
         - on-nodes:
-            kinds: [member, database, delayed, delayed-database]
             nodes: followers
             except: $keep
             optional: true
@@ -114,12 +109,10 @@ steps:
             steps:
               - {do: run, action: major-undo-primary, phase: Undo, when: undoing, closes: fenced, title: Start the old version again, limit: 15 min}
         - on-nodes:
-            kinds: [member, database, delayed, delayed-database]
             nodes: followers
             steps:
               - {do: run, action: major-rejoin, when: undoing, closes: fenced, title: Start Patroni again, limit: 5 min}
         - on-nodes:
-            kinds: [member, database, delayed, delayed-database]
             steps:
               - {do: run, action: major-resume-pooler, when: undoing, closes: pooler, title: Resume PgBouncer if it is there, limit: 2 min}
         - on-nodes:
@@ -128,15 +121,12 @@ steps:
               - {do: run, action: major-undo-pause, when: undoing, closes: paused, title: Resume Patroni, limit: 2 min}
         - {do: wait-all-ready, phase: Verify, title: Wait until the cluster is healthy, expected: 15 s, limit: 15 min}
   - on-nodes:
-      kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: major-verify, title: Verify the version, expected: 1 s, limit: 2 min}
   - on-nodes:
-      kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: major-statistics, when: leader, title: Collect full statistics, expected: 5 s, limit: 24 h}
         - {do: run, action: extensions, when: leader, title: Look for outdated extensions, expected: 2 s, limit: 30 min}
   - on-nodes:
-      kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: major-delete-old, only-without: keep, title: Delete the old version's data, expected: 2 s, limit: 60 min}

@@ -25,6 +25,7 @@ quorate_test(NAME ui_window LABEL ui GUI SHARDS 2 TIMEOUT 600
     RestartTest.cpp
     RestoreTest.cpp
     RollbackTest.cpp
+    RunLanesTest.cpp
     RunPageTest.cpp
     RunRecoveryTest.cpp
     SavedPlanTest.cpp

@@ -88,6 +88,19 @@ TEST(Outage, ACancelAfterACrashRestoresTheServicesAndThenTheValue)
     EXPECT_EQ(bench.view().sentence, QStringLiteral("Cancelled. No cleanup is needed"));
 }
 
+TEST(Outage, ThePauseForItsPointOfNoReturnComesBeforeAnythingIsStopped)
+{
+    GuidedRun bench(
+        procedure::makePlan(test::undoableProcedure().value(), test::appSnapshot(), {},
+                            {.parameters = {{u"forecast"_s, u"1 s"_s}}, .pausesAtNoReturn = true})
+            .value());
+    bench.lookOn();
+    EXPECT_EQ(bench.attention(), u"point-of-no-return"_s);
+    EXPECT_EQ(bench.view().attention.value().next,
+              u"Resume to start the outage, or cancel the run."_s);
+    EXPECT_EQ(bench.actions(), "");
+}
+
 TEST(Outage, DoesNotBeginWhileANodeIsSilent)
 {
     GuidedRun bench;

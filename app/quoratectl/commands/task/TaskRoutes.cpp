@@ -15,7 +15,8 @@ struct TaskRoute {
         Changes,
         Lists,
         Shows, ///< it shows what the task changes, so it cannot do the task
-        Own    ///< it is never taken over
+        Own,   ///< it is never taken over
+        Runs   ///< it runs the task's method itself
     };
     const char* command = "";
     const char* task = "";
@@ -34,9 +35,12 @@ constexpr TaskRoute kTaskRoutes[] = {
     {"backup take", "backup"},
     {"backup restore", "restore"},
     {"package stage", "stage"},
-    {"plan", "upgrade", TaskRoute::Use::Own},
-    {"plan", "patch-os", TaskRoute::Use::Own},
-    {"run rollback", "rollback", TaskRoute::Use::Own},
+    {"upgrade", "upgrade", TaskRoute::Use::Own},
+    {"patch", "patch-os", TaskRoute::Use::Own},
+    {"rollback", "rollback", TaskRoute::Use::Own},
+    {"node restart", "node-restart", TaskRoute::Use::Runs},
+    {"switchover", "hand-over", TaskRoute::Use::Runs},
+    {"cert renew", "certificate-renew", TaskRoute::Use::Runs},
     {"service list", "service-list", TaskRoute::Use::Lists},
     {"services", "service-list", TaskRoute::Use::Lists},
     {"service logs", "logs", TaskRoute::Use::Lists},
@@ -149,7 +153,7 @@ void routeToTask(Session& session, service::ClusterService& cluster,
                  const std::function<void()>& carryOn)
 {
     const TaskRoute* route = routeWith(&TaskRoute::command, session.arguments().command());
-    if (route == nullptr || route->use == TaskRoute::Use::Own
+    if (route == nullptr || route->use == TaskRoute::Use::Own || route->use == TaskRoute::Use::Runs
         || !factsOf(cluster.status()->identity.platform).offersTasks) {
         carryOn();
         return;
@@ -184,7 +188,7 @@ void addTaskOptions(CommandSpec& command)
 QString commandFor(const systems::Task& task)
 {
     const TaskRoute* route = routeWith(&TaskRoute::task, task.id);
-    if (!task.hasMethod() && route != nullptr) {
+    if (route != nullptr && task.hasMethod() == (route->use == TaskRoute::Use::Runs)) {
         return QLatin1String("quoratectl ") + preferredName({.words = route->command});
     }
     QString line = QLatin1String("quoratectl task ") + task.id;

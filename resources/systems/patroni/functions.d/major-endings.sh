@@ -8,23 +8,15 @@
 #   copied-VERSION   the copy is complete
 # shellcheck shell=sh disable=SC2154,SC2034,SC2030,SC2031,SC2015
 
-# Prints "ROLE<tab>STATE<tab>HOST[:PORT]<tab>NAME" for each member in Patroni's store.
-major_stored_members() (
-  table=$(patroni_ctl_with_store list -f tsv) || exit
-  printf '%s\n' "$table" | awk -F '\t' -v OFS='\t' '
-    NR == 1 { for (i = 1; i <= NF; i++) at[$i] = i; next }
-    { print $at["Role"], $at["State"], $at["Host"], $at["Member"] }'
-)
-
 # Prints nothing if no member holds the leader lock.
 major_stored_leader() (
-  stored=$(major_stored_members) || exit
+  stored=$(patroni_stored_members) || exit
   printf '%s\n' "$stored" | awk -F '\t' '$1 == "Leader" { print $4 }'
 )
 
 # VERSION. Prints the HOST:PORT of the primary, which must run that version.
 major_primary_on() (
-  address=$(major_stored_members | awk -F '\t' '$1 == "Leader" { print $3 }')
+  address=$(patroni_stored_members | awk -F '\t' '$1 == "Leader" { print $3 }')
   case $address in
     '') die "Patroni's store names no primary." ;;
     *:[0-9]*) ;;
@@ -164,7 +156,7 @@ major_check_can_finish() {
     [12].* | 3.0.[0-3]) streams=running ;; # These do not tell whether a replica streams.
     *) streams=streaming ;;
   esac
-  major_stored_members | grep -qE "^(Replica|[A-Za-z]+ Standby)[[:blank:]]${streams}[[:blank:]]" ||
+  patroni_stored_members | grep -qE "^(Replica|[A-Za-z]+ Standby)[[:blank:]]${streams}[[:blank:]]" ||
     die "No replica streams from the new primary, so this one is the only other copy of the data."
 }
 
