@@ -24,7 +24,7 @@ include(QuorateDependencies)
 include(QuorateTargets)
 include(QuorateTests)
 
-# A platform is a folder below core/platform and its name here (docs/extending.md). By the same name cluster files, plans and
+# A platform is a folder below core/platform and its name here (EXTENDING.md). By the same name cluster files, plans and
 # the store know it, and it is the folder's C++ namespace.
 set(quorate_platforms nodeadmin kubernetes described)
 set(platform_includes)
@@ -39,7 +39,7 @@ file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/generated/quorate_platforms.h
 # The manual and what it links to. The F1 window and the packages carry these files.
 file(GLOB quorate_manual CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR}
   docs/*.md docs/*/*.md docs/*.json docs/images/*.png resources/*/*.schema.json
-  README.md CONTRIBUTING.md installer/README.md tests/*/README.md)
+  README.md ARCHITECTURE.md CONTRIBUTING.md EXTENDING.md installer/README.md tests/*/README.md)
 
 # Bottom up: a folder may link only folders above it in this list (tests/tidy checks the includes).
 set(folders

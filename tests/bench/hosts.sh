@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Measures Quorate against Ansible and plain ssh on lab hosts. docs/benchmarks.md describes the method.
+# Measures Quorate against Ansible and plain ssh on lab hosts. README.md describes the method.
 # Usage: hosts.sh [upgrade|status|poll|staging|watch|major]…
 source "$(dirname "$0")/../hosts/lib.sh"
 source "$(dirname "$0")/../hosts/requests.sh"

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Measures Quorate on a kubeadm cluster with many workers. docs/benchmarks.md describes the method.
+# Measures Quorate on a kubeadm cluster with many workers. README.md describes the method.
 # Usage: workers.sh WORKERS PROGRAMS-FOLDER [BATCH]. With the batch "none", the run is left out.
 # shellcheck disable=SC2154 # kubeadm-host.sh sets the variables
 # shellcheck source=tests/library/harness.sh

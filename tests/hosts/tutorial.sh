@@ -73,7 +73,7 @@ case_first_upgrade() {
   let_last_host_lead
   lab load
   follow connect.md
-  follow getting-started.md
+  follow command-line.md
   expect_etcd_version 3.5.16
   expect_unharmed
 

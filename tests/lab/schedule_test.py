@@ -89,7 +89,7 @@ class Schedule(unittest.TestCase):
             ("core/platform/kubernetes/Discover.cpp", "kubernetes_maintenance_integration_rare", "hosts_etcd_upgrade"),
             ("core/platform/kubernetes/Discover.cpp", "hosts_mss_vm_join", "hosts_etcd_upgrade"),
             ("core/metering/Peaks.cpp", "hosts_monitor_galera", "hosts_etcd_upgrade"),
-            ("docs/guide/getting-started.md", "hosts_tutorial_first_upgrade", "hosts_etcd_upgrade"),
+            ("docs/guide/command-line.md", "hosts_tutorial_first_upgrade", "hosts_etcd_upgrade"),
         ):
             self.assertEqual(self.dependants(path) & {user, stranger}, {user}, path)
 

@@ -18,7 +18,9 @@ const QStringList kAreas = {
     QStringLiteral("cmake"), QStringLiteral("translations"), QStringLiteral("installer")};
 const QStringList kRootFiles = {QStringLiteral("dev"),
                                 QStringLiteral("README.md"),
+                                QStringLiteral("ARCHITECTURE.md"),
                                 QStringLiteral("CONTRIBUTING.md"),
+                                QStringLiteral("EXTENDING.md"),
                                 QStringLiteral("CMakeLists.txt"),
                                 QStringLiteral("CMakePresets.json"),
                                 QStringLiteral("vcpkg.json"),

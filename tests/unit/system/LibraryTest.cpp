@@ -47,7 +47,7 @@ std::string printedByOwn(const QByteArray& functions, const QByteArray& script)
 TEST(HostLibrary, ThePublicFunctionsAreTheDocumentedOnes)
 {
     const QString page =
-        QString::fromUtf8(readPlainFile(test::sourcePath(u"docs/guide/library.md"_s),
+        QString::fromUtf8(readPlainFile(test::sourcePath(u"docs/reference/library.md"_s),
                                         procedure::yaml::Limits{}.bytesMax)
                               .value());
     const QString code = check::captures(page, R"(`([^`\n]+)`)").join(u' ');
