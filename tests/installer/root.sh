@@ -9,14 +9,14 @@ fail() {
 
 # Takes the packages from the mirror that this machine uses.
 make_root() { # release (bookworm, trixie or sid), further packages…
-  local mirror packages
+  local mirror included
   # shellcheck disable=SC2016 # apt's own variables
   mirror=$(apt-get indextargets --format '$(LABEL) $(REPO_URI)' 'Created-By: Packages' | sed -n 's/^Debian //p' | head -n 1)
   [[ -n $mirror ]] || fail "apt knows no repository of Debian. Run apt-get update"
   apt-config dump | grep -i '^Acquire::https\?::' >"$work/proxy.conf" || true
-  packages=$(IFS=, && echo "busybox,passwd,${*:2}")
+  included=$(IFS=, && echo "busybox,passwd,${*:2}")
   mmdebstrap --quiet --variant=apt --aptopt="$work/proxy.conf" --dpkgopt=force-unsafe-io --skip=cleanup/apt/lists \
-    --keyring=/usr/share/keyrings/debian-archive-keyring.gpg --include="${packages%,}" "$1" "$root" "deb $mirror $1 main"
+    --keyring=/usr/share/keyrings/debian-archive-keyring.gpg --include="${included%,}" "$1" "$root" "deb $mirror $1 main"
 }
 
 # Runs a command in the root, in namespaces of its own. All its processes end with it.
