@@ -21,6 +21,8 @@ from typing import NamedTuple
 ROOT = Path(__file__).resolve().parents[3]
 FOLDERS = ("app", "core", "ui")
 NOT_FOR_MACOS = re.compile(r"core/os/(Linux|Windows)|app/screenshots/")
+# CMake adds this for a clang that has the warning, but BUILD was configured with an older one.
+NEWER_CLANG_OPTION = "-Wno-missing-designated-field-initializers"
 # With the availability annotations, libc++ refuses what the oldest macOS' own copy of it lacks.
 LIBCXX_SETTINGS = """ABI_NAMESPACE=__1 ABI_VERSION=1 HARDENING_MODE=_LIBCPP_HARDENING_MODE_NONE HAS_FILESYSTEM HAS_LOCALIZATION
     HAS_MONOTONIC_CLOCK HAS_RANDOM_DEVICE HAS_TERMINAL HAS_THREADS HAS_UNICODE HAS_VENDOR_AVAILABILITY_ANNOTATIONS
@@ -66,7 +68,7 @@ def compiles(command: list[str], unit: Unit) -> bool:
     with tempfile.TemporaryDirectory() as folder:
         joined = Path(folder, "unit" + unit.sources[0].suffix)
         joined.write_text("".join(f'#include "{source}"\n' for source in unit.sources))
-        words = [*command, *unit.options, "-c", str(joined), "-o", str(joined.with_suffix(".o"))]
+        words = [*command, *unit.options, NEWER_CLANG_OPTION, "-c", str(joined), "-o", str(joined.with_suffix(".o"))]
         result = subprocess.run(words, check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     print(result.stdout, end="", flush=True)
     return result.returncode == 0
