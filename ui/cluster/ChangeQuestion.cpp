@@ -5,6 +5,8 @@
 #include "core/service/cluster/ClusterRegistry.h"
 #include "ui/common/dialog/Dialogs.h"
 
+#include <QPointer>
+
 namespace quorate::ui {
 namespace {
 

@@ -79,8 +79,15 @@ TableProxy::TableProxy(QObject* parent)
 void TableProxy::setFilterText(const QString& text)
 {
     m_filterText = text;
-    m_words = text.toCaseFolded().split(QLatin1Char(' '), Qt::SkipEmptyParts);
+    QStringList words = text.toCaseFolded().split(QLatin1Char(' '), Qt::SkipEmptyParts);
+#if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
+    beginFilterChange();
+    m_words = std::move(words);
+    endFilterChange();
+#else
+    m_words = std::move(words);
     invalidateFilter();
+#endif
 }
 
 void TableProxy::setSourceModel(QAbstractItemModel* model)
