@@ -7,15 +7,15 @@ fail() {
   exit 1
 }
 
-# Takes the packages from the mirror that this machine uses.
+# Takes the packages from the mirror that this machine uses, with its settings for a proxy and for a mirror that is a snapshot.
 make_root() { # release (bookworm, trixie or sid), further packages…
   local mirror included
   # shellcheck disable=SC2016 # apt's own variables
   mirror=$(apt-get indextargets --format '$(LABEL) $(REPO_URI)' 'Created-By: Packages' | sed -n 's/^Debian //p' | head -n 1)
   [[ -n $mirror ]] || fail "apt knows no repository of Debian. Run apt-get update"
-  apt-config dump | grep -i '^Acquire::https\?::' >"$work/proxy.conf" || true
+  apt-config dump | grep -iE '^Acquire::(https?::|Check-Valid-Until )' >"$work/mirror.conf" || true
   included=$(IFS=, && echo "busybox,passwd,${*:2}")
-  mmdebstrap --quiet --variant=apt --aptopt="$work/proxy.conf" --dpkgopt=force-unsafe-io --skip=cleanup/apt/lists \
+  mmdebstrap --quiet --variant=apt --aptopt="$work/mirror.conf" --dpkgopt=force-unsafe-io --skip=cleanup/apt/lists \
     --keyring=/usr/share/keyrings/debian-archive-keyring.gpg --include="${included%,}" "$1" "$root" "deb $mirror $1 main"
 }
 
