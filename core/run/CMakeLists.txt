@@ -13,7 +13,6 @@ quorate_library(NAME run
     detail/EarlyChecks.cpp
     detail/Engine.cpp
     detail/Flow.cpp
-    detail/FlowOperation.cpp
     detail/Goal.cpp
     detail/Inspector.cpp
     detail/Order.cpp

@@ -6,7 +6,6 @@ quorate_library(NAME runner
     run/Pace.cpp
     run/RunLog.cpp
     run/Runner.cpp
-    run/RunnerEffects.cpp
     run/Runner.h
     run/RunPolls.cpp
     run/Survey.cpp

@@ -162,7 +162,8 @@ TEST(RealServers, PostgresAndLdapAreAskedForTls)
               text("a.example.org"));
     EXPECT_EQ(namesOf(visit(text("directory"), directory, Opening::Ldap)).first(),
               text("a.example.org"));
-    EXPECT_EQ(visit(text("db"), database).error().kind, ErrorKind::Tls);
+    // PostgreSQL accepts TLS without being asked from version 17 on, but a directory does not.
+    EXPECT_EQ(visit(text("directory"), directory).error().kind, ErrorKind::Tls);
 }
 
 TEST(RealServers, AnEndpointIsReadAsPeopleWriteIt)

@@ -11,7 +11,8 @@
 namespace quorate::ui {
 
 struct BarAction {
-    enum class Rank : std::uint8_t { Primary, Beside, More };
+    // With an underlying type here, the lupdate of Qt 6.8 misses the class below.
+    enum class Rank { Primary, Beside, More };
     QString name{}; ///< of its button or menu item
     QString title{};
     std::function<void()> run{};
