@@ -154,7 +154,7 @@ check_macos() {
   ./dev macos --check 2>&1 | tee "$log"
   ! grep ': warning: ' "$log" || fail "the check for macOS printed these warnings"
   ! unshare --mount "$mounted" plant_errors "$work" >"$log" 2>&1 || fail "the check for macOS passed with errors in the sources"
-  expect_lines "$log" "sys/prctl.h' file not found" "no known class method for selector 'planted'"
+  expect_lines "$log" "sys/prctl.h' file not found" "error: class method '+planted' not found"
 }
 
 check_no-apt() {

@@ -61,6 +61,8 @@ def compiler(tools: Path) -> list[str]:
     folders += [qt, *(qt / f"Qt{module}" for module in ("Charts", "Core", "Gui", "Network", "Sql", "Svg", "Widgets"))]
     folders += [tools / "headers", *(tools / "headers").glob("*-linux-gnu")]
     command = [str(tools / "zig/bin/zig"), "clang", f"--target=arm64-apple-macos{oldest}", "-std=c++20", "-nostdinc", "-DQT_NO_OPENGL"]
+    # A message that Foundation does not know would otherwise compile, and crash when it is sent.
+    command.append("-Werror=objc-method-access")
     return command + [f"-D_LIBCPP_{word}" for word in LIBCXX_SETTINGS.split()] + [f"-isystem{folder}" for folder in folders]
 
 
