@@ -37,6 +37,8 @@ if(QUORATE_SANITIZE)
     target_compile_options(quorate_flags INTERFACE $<$<NOT:${plain}>:${option}>)
   endforeach()
   target_link_options(quorate_flags INTERFACE $<$<NOT:${plain}>:-fsanitize=address,undefined>)
+  # The sanitizers do not see a read of an empty std::optional, because its memory is valid.
+  target_compile_definitions(quorate_flags INTERFACE _GLIBCXX_ASSERTIONS)
 endif()
 target_compile_options(quorate_flags INTERFACE $<$<BOOL:$<TARGET_PROPERTY:QUORATE_OPTIMISED>>:-O1>)
 # __FILE__ and the debug information name sources from the root of the tree, so builds do not depend on where it is.

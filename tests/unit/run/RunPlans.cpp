@@ -148,7 +148,8 @@ RunBench::RunBench(Plan made)
 {
     for (Node& one : m_nodes) {
         one.version = kBefore;
-        one.stagedSha = plan.package->sha256;
+        one.staged = plan.package.has_value();
+        one.stagedSha = plan.package ? plan.package->sha256 : QByteArray();
     }
 }
 
