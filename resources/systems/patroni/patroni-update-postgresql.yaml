@@ -5,6 +5,7 @@ title: Update PostgreSQL to a newer minor release
 system: patroni
 source: {document: PostgreSQL documentation, section: "Log-Shipping Standby Servers, Planning"}
 needs-package: false
+kinds: [member, database, delayed, delayed-database]
 users:
   cut-off: false
   impact: >-
@@ -19,11 +20,9 @@ parameters:
   - {id: update-extensions, type: flag, title: Update the extensions in every database afterwards, default: false}
 steps:
   - on-nodes:
-      kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: download-postgresql, title: Download and try the new version, expected: 30 s, limit: 60 min}
   - each:
-      kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: no-long-transactions, only-with: wait-for-transactions, title: Wait for long transactions, expected: 2 s, limit: 10 min}
         - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
@@ -32,7 +31,6 @@ steps:
         - {do: run, action: update-postgresql, title: Install the updates and restart PostgreSQL, expected: 30 s, limit: 30 min}
         - {do: wait-back, title: Wait until the node is healthy, expected: 1 min, limit: 10 min}
   - on-nodes:
-      kinds: [member, database, delayed, delayed-database]
       steps:
         - {do: run, action: extensions, when: leader, title: Look for outdated extensions, expected: 2 s, limit: 30 min}
   - once:

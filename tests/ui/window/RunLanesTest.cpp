@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/ui/window/WindowFixture.h"
-
+#include "tests/fixtures/FixtureClusters.h"
+#include "tests/fixtures/FixtureRuns.h"
+#include "tests/support/Test.h"
 #include "ui/upgrade/plan/PhaseGroups.h"
 #include "ui/upgrade/run/ProgressTable.h"
 #include "ui/upgrade/run/RunPage.h"

@@ -15,8 +15,7 @@ struct TaskRoute {
         Changes,
         Lists,
         Shows, ///< it shows what the task changes, so it cannot do the task
-        Own,   ///< it is never taken over
-        Runs   ///< it runs the task's method itself
+        Own    ///< it is never taken over
     };
     const char* command = "";
     const char* task = "";
@@ -38,9 +37,6 @@ constexpr TaskRoute kTaskRoutes[] = {
     {"upgrade", "upgrade", TaskRoute::Use::Own},
     {"patch", "patch-os", TaskRoute::Use::Own},
     {"rollback", "rollback", TaskRoute::Use::Own},
-    {"node restart", "node-restart", TaskRoute::Use::Runs},
-    {"switchover", "hand-over", TaskRoute::Use::Runs},
-    {"cert renew", "certificate-renew", TaskRoute::Use::Runs},
     {"service list", "service-list", TaskRoute::Use::Lists},
     {"services", "service-list", TaskRoute::Use::Lists},
     {"service logs", "logs", TaskRoute::Use::Lists},
@@ -62,11 +58,33 @@ constexpr TaskRoute kTaskRoutes[] = {
     {"meter collect", "metering", TaskRoute::Use::Shows},
 };
 
+/// These commands run the method that a definition gives for the task.
+constexpr std::pair<const char*, const char*> kCommandOfMethod[] = {
+    {"node-restart", "node restart"},
+    {"hand-over", "switchover"},
+    {"certificate-renew", "cert renew"},
+};
+
 const TaskRoute* routeWith(const char* TaskRoute::*field, const QString& value)
 {
     const auto* found = std::ranges::find_if(
         kTaskRoutes, [&](const TaskRoute& route) { return value == QLatin1String(route.*field); });
     return found == std::end(kTaskRoutes) ? nullptr : found;
+}
+
+/// Null if only `quoratectl task` does it.
+const char* dedicatedCommand(const systems::Task& task)
+{
+    if (!task.hasMethod()) {
+        const TaskRoute* route = routeWith(&TaskRoute::task, task.id);
+        return route == nullptr ? nullptr : route->command;
+    }
+    for (const auto& [id, command] : kCommandOfMethod) {
+        if (task.id == QLatin1String(id)) {
+            return command;
+        }
+    }
+    return nullptr;
 }
 
 /// The arguments fill the task's inputs in order. Each file, or KEY=VALUE, is a task of its own.
@@ -153,7 +171,7 @@ void routeToTask(Session& session, service::ClusterService& cluster,
                  const std::function<void()>& carryOn)
 {
     const TaskRoute* route = routeWith(&TaskRoute::command, session.arguments().command());
-    if (route == nullptr || route->use == TaskRoute::Use::Own || route->use == TaskRoute::Use::Runs
+    if (route == nullptr || route->use == TaskRoute::Use::Own
         || !factsOf(cluster.status()->identity.platform).offersTasks) {
         carryOn();
         return;
@@ -187,9 +205,8 @@ void addTaskOptions(CommandSpec& command)
 
 QString commandFor(const systems::Task& task)
 {
-    const TaskRoute* route = routeWith(&TaskRoute::task, task.id);
-    if (route != nullptr && task.hasMethod() == (route->use == TaskRoute::Use::Runs)) {
-        return QLatin1String("quoratectl ") + preferredName({.words = route->command});
+    if (const char* command = dedicatedCommand(task)) {
+        return QLatin1String("quoratectl ") + preferredName({.words = command});
     }
     QString line = QLatin1String("quoratectl task ") + task.id;
     for (const procedure::ParameterSpec& input : task.inputs) {
