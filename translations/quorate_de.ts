@@ -29659,10 +29659,6 @@ Weitere Hilfe
         <translation>Zur bisherigen Hauptversion von PostgreSQL zurückkehren</translation>
     </message>
     <message>
-        <source>PostgreSQL is stopped until the kept replica has been promoted. There is no standby until the others have been copied.</source>
-        <translation>PostgreSQL ist gestoppt, bis das zurückbehaltene Replikat Primärserver ist. Es gibt keinen Standby, bis die anderen kopiert sind.</translation>
-    </message>
-    <message>
         <source>Until the kept replica is promoted, a failure or a cancel starts the upgraded nodes again.</source>
         <translation>Bis das zurückbehaltene Replikat Primärserver ist, startet ein Fehler oder Abbruch die aktualisierten Knoten wieder.</translation>
     </message>
@@ -29797,6 +29793,10 @@ Weitere Hilfe
     <message>
         <source>Resume to start the outage, or cancel the run.</source>
         <translation>Setzen Sie den Lauf fort, um die Ausfallzeit zu beginnen, oder brechen Sie ihn ab.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is stopped until the kept replica ({keep}) has become the primary. There is no standby until the others have been copied.</source>
+        <translation>PostgreSQL ist gestoppt, bis das zurückbehaltene Replikat ({keep}) Primärserver ist. Es gibt keinen Standby, bis die anderen kopiert sind.</translation>
     </message>
 </context>
 <context>

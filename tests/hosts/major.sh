@@ -42,6 +42,24 @@ expect_kept() {
   expect_running 17 "$(grep -vx "$kept" <<<"$hosts")"
 }
 
+# Patroni must be stopped, and is started again.
+move_log() { # host, data folder
+  on "$1" "install -d -o postgres -g postgres /srv/pg /srv/pg/space
+    mv $2/pg_wal /srv/pg/wal
+    ln -s /srv/pg/wal $2/pg_wal
+    systemctl restart patroni"
+  await "host-$1 to run" on "$1" 'curl -fs 127.0.0.1:8008/primary || curl -fs 127.0.0.1:8008/replica'
+}
+
+add_tablespace_and_strict_mode() {
+  sql "$primary" <<'SQL'
+create tablespace space location '/srv/pg/space';
+alter table pgbench_accounts set tablespace space;
+SQL
+  configure -s synchronous_mode=true -s synchronous_mode_strict=true
+  await "a synchronous standby" on "$primary" "$patronictl list | grep 'Sync Standby'"
+}
+
 finish() { with_stabilisation ctl upgrade --finish --yes "$@"; }
 roll_back() { with_stabilisation ctl rollback "${outage[@]}" --yes "$@"; }
 expect_no_old_data() { on_each "$hosts" "! find /var/lib/p* /srv /etc/postgresql -name '*quorate*' -o -name 'PG_15_*' -o -path '*/15/*' | grep ."; }
@@ -143,23 +161,41 @@ SCRIPT
   on "$primary" "mv $program.real $program"
 }
 
-returns_to_kept_replica() {
-  local former=$primary
-  upgrade ctl --param "keep=host-$kept"
+# The upgraded data must start as the cleanup task says, and leave the running database alone.
+exports_lost_writes() { # host
+  local aside
+  aside=$(on "$1" 'dirname $(find /var/lib/p* -maxdepth 4 -name start-for-export)')
+  expect_output "sh $aside/start-for-export"
+  expect_equal "links to the running database" "$(on "$1" "find $aside/pg_wal $aside/pg_tblspc -type l ! -lname '*.quorate-17-*'")" ''
+  on "$1" "cd /; runuser -u postgres sh $aside/start-for-export
+    runuser -u postgres -- /usr/lib/postgresql/17/bin/pg_dump -h $aside -p 5432 postgres >/var/tmp/export.sql
+    runuser -u postgres -- /usr/lib/postgresql/17/bin/pg_ctl -s -D $aside stop
+    grep -q 'TABLE public.later' /var/tmp/export.sql"
+}
+
+returns_to_kept_replica() { # options…
+  local host former=$primary
+  for host in $hosts; do ask "$host" "alter system set work_mem = '5${host}MB'"; done
+  upgrade ctl --param "keep=host-$kept" "$@"
   expect_kept
-  ask "$primary" 'create table later ()'
+  sql "$primary" <<'SQL'
+create table later ();
+alter system set transaction_timeout = '1h';
+SQL
   on "$replica" 'systemctl stop patroni' # A rollback must not need healthy nodes.
   lab load
   exits 1 roll_back
   expect_output 'Every write since [0-9-]+ [0-9:]+ UTC is lost'
-  roll_back --accept writes-lost
+  (($# == 0)) || expect_output 'Strict synchronous mode would block all writes'
+  roll_back --accept writes-lost "$@"
   lab verdict --outage 600 || true
   expect_no_match "two primaries" 'two primaries' lab/load.log
   expect_equal "the primary" "$(lab leader)" "$kept"
   expect_whole 15
   expect_no_match "a task for the abandoned version" 'backup of PostgreSQL 17' "$output"
   expect_equal "a table of the new version" "$(ask "$kept" "select to_regclass('later')")" ''
-  on "$former" "grep -qx 17 \$(find /var/lib/p* -maxdepth 4 -path '*.quorate-17-*/PG_VERSION')"
+  for host in "$former" "$replica"; do exports_lost_writes "$host"; done
+  for host in $hosts; do expect_equal "the own setting of host-$host" "$(ask "$host" 'show work_mem')" "5${host}MB"; done
   find_roles
 }
 
@@ -172,6 +208,18 @@ case_ways_back() {
   part returns_to_kept_replica
   upgrade ctl --param keep=none
   expect_whole 17
+}
+
+case_rollback_with_links() {
+  local host
+  start_old 3 debian
+  on_each "$replica $kept $primary" 'systemctl stop patroni'
+  for host in "$primary" "$replica" "$kept"; do move_log "$host" /var/lib/postgresql/15/main; done
+  add_tablespace_and_strict_mode
+  connect patroni
+  remember
+  ctl "${to_17[@]}" --rehearse
+  returns_to_kept_replica --accept synchronous-writes
 }
 
 # ---------------------------------------------------------------------------------------------------- what is foreseen
@@ -249,21 +297,13 @@ start_pair() {
   for host in "$primary" "$replica"; do
     lab install "$host" pgbouncer
     lab run "$host" sh -es <<'SCRIPT'
-install -d -o postgres -g postgres /srv/pg /srv/pg/space
-mv /var/lib/postgresql/pg/pg_wal /srv/pg/wal
-ln -s /srv/pg/wal /var/lib/postgresql/pg/pg_wal
 printf '%s\n' '[databases]' 'postgres = host=127.0.0.1 user=postgres password=lab' '[pgbouncer]' 'listen_addr = 127.0.0.1' \
   'auth_type = any' 'pool_mode = transaction' >/etc/pgbouncer/pgbouncer.ini
-systemctl restart pgbouncer patroni
+systemctl restart pgbouncer
 SCRIPT
-    await "host-$host to run" on "$host" 'curl -fs 127.0.0.1:8008/primary || curl -fs 127.0.0.1:8008/replica'
+    move_log "$host" /var/lib/postgresql/pg
   done
-  sql "$primary" <<'SQL'
-create tablespace space location '/srv/pg/space';
-alter table pgbench_accounts set tablespace space;
-SQL
-  configure -s synchronous_mode=true -s synchronous_mode_strict=true
-  await "a synchronous standby" on "$replica" 'curl -fs 127.0.0.1:8008/sync'
+  add_tablespace_and_strict_mode
 }
 
 start_pooled_client() {

@@ -348,7 +348,8 @@ preflight:
   synchronous-standby:
     title: Writes continue while this node is offline
     run: |
-      [ "$kind" != witness ] && ! is_occasion major-detach && ! is_occasion major-stop-primary || not_applicable
+      [ "$kind" != witness ] || not_applicable
+      ! is_occasion major-detach && ! is_occasion major-stop-primary && ! is_occasion major-abandon || not_applicable
       postgres_is_up || not_applicable
       config=$(patroni_ask config) || fail_unknown "Patroni does not report its configuration."
       [ "$(printf '%s\n' "$config" | grep -ciE '^synchronous_mode(_strict)?=(true|on|yes|1|quorum)$')" = 2 ] || not_applicable
@@ -462,9 +463,9 @@ preflight:
     severity: warning
   synchronous-writes:
     title: Writes need no standby while the replicas are copied
-    run: major_begin_check primary; major_check_synchronous
+    run: major_begin_check; major_check_synchronous
     cure: If such writes must not happen, keep the writers stopped until the run has ended.
-    before: [major-pause]
+    before: [major-pause, major-promote]
     severity: warning
   managed-configuration:
     title: No tool will restore Patroni's former paths

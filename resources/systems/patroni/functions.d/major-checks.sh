@@ -155,7 +155,7 @@ major_check_database() {
   major_object_to "$closed" "pg_upgrade must be able to connect to every database, but cannot to these"
   inside=$(postgres_rows "select spcname::text from pg_tablespace
     where pg_tablespace_location(oid) like '$old_data/%' or pg_tablespace_location(oid) like 'pg\\_tblspc/%'") || exit
-  major_object_to "$inside" "The replicas could not be copied, because these tablespaces are in the data folder"
+  major_object_to "$inside" "Move these tablespaces out of the data folder, or no replica can be copied"
   cluster=$(observe patroni_ask cluster) || exit
   if printf '%s\n' "$cluster" | grep -qE '^scheduled_switchover\.|\.scheduled_restart\.'; then
     die "Patroni has scheduled a switchover or a restart. Remove it with patronictl flush."
@@ -182,7 +182,8 @@ major_check_slots() {
     union select 'the client ' || coalesce(nullif(application_name, ''), host(client_addr)) from pg_stat_replication
     where translate(lower(application_name), '.-', '__') <> all (string_to_array('$patroni_slots', ' '))
       and pid not in (select active_pid from pg_replication_slots where active)") || exit
-  major_object_to "$lost" "These lose their position, so they miss changes or need a new copy"
+  major_object_to "$lost" \
+    "These replication slots and clients lose their position, and miss changes or need a new copy"
 }
 
 major_check_subscriptions() {
@@ -214,11 +215,14 @@ major_check_catalogue() {
 
 major_is_strict() { grep -qsiE '"synchronous_mode_strict": *"?(true|on|yes|1)' "$data/patroni.dynamic.json"; }
 
+# The primary is asked before an upgrade, and the kept replica before a rollback.
 major_check_synchronous() {
+  major_is_marked kept || patroni_leads || not_applicable
   if major_is_strict; then
     die "Strict synchronous mode would block all writes until a replica has been copied. Quorate turns it off until" \
       "then, so the writes of that time exist on one host only."
   fi
+  ! major_is_marked kept || return 0
   ! grep -qsiE '"synchronous_mode": *"?(true|on|yes|1|quorum)' "$data/patroni.dynamic.json" || return 0
   names=$(postgres_rows "select current_setting('synchronous_standby_names')") || exit
   [ -z "$names" ] || die "synchronous_standby_names is set by hand, so writes wait until that standby has been copied."

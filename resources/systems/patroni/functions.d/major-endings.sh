@@ -63,12 +63,17 @@ major_copy_primary() (
   sync -f "$3"
 )
 
+# DATA SOCKETS. Prints the options for a server that reaches neither another host nor the archive.
+major_isolating_options() {
+  echo "-c data_directory=$1 -c listen_addresses= -c unix_socket_directories=$2 -c hot_standby=on" \
+    "-c primary_conninfo= -c restore_command= -c recovery_min_apply_delay=0 -c archive_mode=off"
+}
+
 # PROGRAMS DATA CONFIGURATION. Patroni would take a new copy for a crashed primary and recover it as one, after which
 # it can never stream. So its first start is made here, as a standby that nobody can reach.
 major_settle_copy() (
   hours=24
-  options="-c data_directory=$2 -c listen_addresses= -c unix_socket_directories=$work -c hot_standby=on"
-  options="$options -c primary_conninfo= -c restore_command= -c recovery_min_apply_delay=0 -c archive_mode=off"
+  options=$(major_isolating_options "$2" "$work")
   major_run "$1/pg_ctl" -s -D "$3" -l "$work/copy.log" -t $((hours * 3600)) -o "$options" start ||
     die "The copy does not start. $(tail "$work/copy.log")"
   major_stop_server "$2" 600
@@ -82,7 +87,10 @@ major_remember_own_files() {
   major_carry_over "$data" "$work/own-files"
   rm -f "$work/own-files/patroni.dynamic.json"
   # The old version might refuse the settings of the new one.
-  [ "$1" = "$new" ] || rm -f "$work/own-files"/*.conf
+  if [ "$1" = "$old" ]; then
+    rm -f "$work/own-files"/*.conf
+    [ ! -d "$state/former-settings" ] || cp -a --remove-destination "$state/former-settings/." "$work/own-files/"
+  fi
   [ ! -d "$data" ] || chmod --reference="$data" "$work/own-files"
   sync -f "$work"
   major_mark log-folder "$([ ! -L "$data/pg_wal" ] || realpath "$data/pg_wal")"
@@ -94,10 +102,8 @@ major_rebuild() {
   major_read
   if [ "$1" = new ]; then
     wanted=$new programs=$new_bin target=$new_data settings=$new_folder
-    suffix=quorate-$old keeps=may
   else
     wanted=$old programs=$old_bin target=$old_data settings=$old_folder
-    suffix=quorate-$new-$(date -u +%Y%m%dT%H%M%SZ) keeps=must
   fi
   bin=$programs
   if ! major_is_marked "emptied-$wanted"; then
@@ -105,7 +111,11 @@ major_rebuild() {
     major_await 60 "a primary on PostgreSQL $wanted" major_primary_on "$wanted"
     major_stop_server "$data" 600
     major_is_marked "places-$wanted" || major_remember_own_files "$wanted"
-    major_make_room "$wanted" "$suffix" "$keeps"
+    if [ "$1" = new ]; then
+      major_make_room "$new" "quorate-$old" may
+    else
+      major_set_upgraded_data_aside
+    fi
     major_mark "emptied-$wanted"
   fi
   if ! major_is_marked "copied-$wanted"; then
@@ -204,6 +214,7 @@ major_check_kept_data() {
 major_check_writes_lost() {
   read -r _ since _ <"$state/kept"
   die "Every write since $(date -u -d "@$since" '+%Y-%m-%d %H:%M:%S UTC') is lost, and unlogged tables will be empty." \
+    "Later changes to Patroni's dynamic configuration and with ALTER SYSTEM are reverted." \
     "The upgraded data stays beside the data folder of each other node."
 }
 
@@ -213,6 +224,36 @@ major_abandon() {
   major_fence
   major_stop_server "$data" 60 || major_stop_server "$data" 60 immediate
 }
+
+# The time in the name is that of a marker, so that a repeated step gives all folders the same one.
+major_set_upgraded_data_aside() (
+  suffix=quorate-$new-$(date -u -r "$state/places-$old" +%Y%m%dT%H%M%SZ)
+  major_make_room "$old" "$suffix" must
+  read -r place <"$state/places-$old"
+  # Its links would otherwise lead to the log and the tablespaces of the running database.
+  for link in "$place.$suffix/pg_wal" "$place.$suffix"/pg_tblspc/*; do
+    moved=$(realpath -m "$link").$suffix
+    [ ! -L "$link" ] || [ ! -d "$moved" ] || major_run ln -sfn "$moved" "$link"
+  done
+  ! grep -qsx "$new" "$place.$suffix/PG_VERSION" || major_prepare_export "$place.$suffix"
+  sync -f "${place%/*}"
+)
+
+# FOLDER. Its settings name the port, the archive and the files of the running database, so a script overrides them.
+major_prepare_export() (
+  [ "$new_folder" = "$new_data" ] || major_carry_over "$new_folder" "$1"
+  options="$(major_isolating_options "$1" "$1") -c port=5432 -c unix_socket_permissions=0700 -c ssl=off"
+  options="$options -c hba_file=$1/export-hba.conf -c ident_file=/dev/null -c external_pid_file=$1/export.pid"
+  options="$options -c max_logical_replication_workers=0 -c default_transaction_read_only=on"
+  echo 'local all all trust' | major_run tee "$1/export-hba.conf" >/dev/null
+  major_run tee "$1/start-for-export" >/dev/null <<SCRIPT
+$new_bin/pg_ctl -s -D $1 -l $1/export.log -o '$options' start || exit
+echo 'Export with: $new_bin/pg_dump -h $1 -p 5432 DATABASE'
+echo 'Then stop it with: $new_bin/pg_ctl -D $1 stop'
+SCRIPT
+  cleanup_task "$1" "$1 has the writes that the rollback has lost. To export them, run \
+sh $1/start-for-export as PostgreSQL's user. Then delete the folder."
+)
 
 # The kept replica's own copy of the configuration still has the pause.
 major_promote() {

@@ -18,11 +18,20 @@ major_request() (
 # KEY=VALUE. Changes the configuration in Patroni's store, for which no Patroni needs to run.
 major_configure() { patroni_ctl_with_store edit-config --force --quiet "--set=$1"; }
 
+# A rollback copies the kept replica, and then gives each host its own settings back.
+major_save_settings() (
+  major_make_folder "$state/former-settings"
+  cd "$old_data" || exit
+  find . -maxdepth 2 -name '*.conf' -exec cp -a --parents -t "$state/former-settings" {} +
+  sync -f "$state"
+)
+
 # Without the pause, stopping the primary would cause a failover. Each member is asked, because one that has not
 # noticed it would still take over.
 major_pause() {
   major_read
   patroni_leads || die "This node is no longer the primary."
+  major_save_settings
   major_make_folder "$work"
   major_create_cluster "$staged" "$new_bin"
   major_configure pause=true
@@ -42,6 +51,7 @@ major_is_paused() { patroni_api --url "$1/patroni" | grep -q '"pause": true'; }
 major_detach() {
   major_read
   patroni_status patroni.version >"$state/patroni-version"
+  major_save_settings
   major_fence
 }
 

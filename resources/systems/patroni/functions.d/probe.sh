@@ -83,7 +83,7 @@ postgres_member_addresses() (
 # serves ends the attempt.
 patroni_probe() (
   [ "$installed_by" != container ] && patroni_read && [ -x "$bin/psql" ] ||
-    not_verified "This host has no psql or no database."
+    not_verified "$node has no psql, or no database at present."
   export PGOPTIONS='-c search_path=pg_catalog'
   list=$(patroni_api -f -m 0.4 --url "$endpoint/cluster" 2>/dev/null) || list=''
   wanted=served
