@@ -182,8 +182,8 @@ returns_to_kept_replica() { # options…
 create table later ();
 alter system set transaction_timeout = '1h';
 SQL
-  on "$replica" 'systemctl stop patroni' # A rollback must not need healthy nodes.
   lab load
+  on "$replica" 'systemctl stop patroni' # A rollback must not need healthy nodes.
   exits 1 roll_back
   expect_output 'Every write since [0-9-]+ [0-9:]+ UTC is lost'
   (($# == 0)) || expect_output 'Strict synchronous mode would block all writes'
