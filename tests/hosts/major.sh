@@ -451,11 +451,11 @@ case_power_cut_after_no_return() {
   local event
   start_with_holds debian
   hold_steps "${steps_after_no_return[@]}"
-  suspend_at "$replica" pg_basebackup /var/lib/postgresql/17/main/base
   upgrade ctl_start --param "keep=host-$kept"
-  for event in start_new resume_pooler resume_patroni analyse keep pg_basebackup rebuild restore_strict_mode; do
-    cut_power_at "$event"
-  done
+  for event in start_new resume_pooler resume_patroni analyse; do cut_power_at "$event"; done
+  # The cuts before this can hit the replica, and would end its watcher.
+  suspend_at "$replica" pg_basebackup /var/lib/postgresql/17/main/base
+  for event in keep pg_basebackup rebuild restore_strict_mode; do cut_power_at "$event"; done
   ends_upgraded
 }
 
