@@ -186,7 +186,8 @@ SQL
   on "$replica" 'systemctl stop patroni' # A rollback must not need healthy nodes.
   exits 1 roll_back
   expect_output 'Every write since [0-9-]+ [0-9:]+ UTC is lost'
-  (($# == 0)) || expect_output 'Strict synchronous mode would block all writes'
+  expect_output 'with ALTER SYSTEM are reverted'
+  [[ $* != *synchronous-writes* ]] || expect_output 'Strict synchronous mode would block all writes'
   roll_back --accept writes-lost "$@"
   lab verdict --outage 600 || true
   expect_no_match "two primaries" 'two primaries' lab/load.log

@@ -349,7 +349,9 @@ preflight:
     title: Writes continue while this node is offline
     run: |
       [ "$kind" != witness ] || not_applicable
-      ! is_occasion major-detach && ! is_occasion major-stop-primary && ! is_occasion major-abandon || not_applicable
+      for outage in major-detach major-stop-primary major-abandon; do
+        ! is_occasion "$outage" || not_applicable
+      done
       postgres_is_up || not_applicable
       config=$(patroni_ask config) || fail_unknown "Patroni does not report its configuration."
       [ "$(printf '%s\n' "$config" | grep -ciE '^synchronous_mode(_strict)?=(true|on|yes|1|quorum)$')" = 2 ] || not_applicable

@@ -8,7 +8,7 @@ major_unsupported() {
   if patroni_lookup citus.group citus.database; then
     echo "Quorate does not upgrade Citus, whose groups would all have to change together."
   elif grep -qs '"standby_cluster": *{ *"' "$data/patroni.dynamic.json"; then
-    echo "Quorate does not upgrade a standby cluster. Upgrade the cluster that it follows, and then create it anew."
+    echo "Quorate does not upgrade a standby cluster. Upgrade the cluster that it follows, and then recreate this one."
   fi
 }
 
@@ -142,7 +142,7 @@ major_check_replica_room() {
   ! patroni_leads || return 0
   # shellcheck disable=SC2046 # the paths have no spaces
   reason=$(need_room_to_keep $(postgres_folders) 2>&1) && return
-  die "This replica's data will be deleted before it is copied anew, because there is no room for both. $reason"
+  die "This replica's data will be deleted before the replica is rebuilt, because there is no room for both copies. $reason"
 }
 
 # -------------------------------------------------------------------------------------------------- the database
