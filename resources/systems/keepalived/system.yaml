@@ -282,6 +282,10 @@ actions:
       systemctl -q is-active -- "$keepalived_unit" || vrrp_start
     check: service_stays_up "$unit" "$keepalived_unit"
 
+  # The proxy waits for no cluster. One that is still starting may be failing to bind its port again and again.
+  install: {check: service_is_active || service_failure}
+  roll-back: {check: service_is_active || service_failure}
+
   replace-certificates: {run: certificates_replace proxy_reload proxy_serves}
 
   patch-os: {run: vrrp_masked patch_os $packages}
