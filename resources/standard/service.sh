@@ -82,14 +82,16 @@ service_state() {
 service_last_log() (
   name=$(service_property Id "$@")
   unit_failed=d9b373ed55a64feb8242e02dbe79a49c # the ID of systemd's message
+  # These come from one answer, because systemd may start the service again at any moment.
+  now=$(systemctl show -p NRestarts,InvocationID,ExecMainPID -- "$name") || service_unanswered InvocationID "$name" || exit
   # In a restart loop, the present start may not have reached its error yet.
-  case $(service_property NRestarts "$name") in
+  case $(echo "$now" | value_of NRestarts) in
     [1-9]*) start=$(journalctl -q -n 1 -o export "UNIT=$name" "MESSAGE_ID=$unit_failed" | value_of INVOCATION_ID) ;;
-    *) start=$(service_property InvocationID "$name") ;;
+    *) start=$(echo "$now" | value_of InvocationID) ;;
   esac
   [ -n "$start" ] || start=$(journalctl -q -n 1 -o export "UNIT=$name" | value_of INVOCATION_ID)
   # The journal cannot tell the unit of a process that has already ended.
-  journalctl -q -o cat -n 2000 "_SYSTEMD_INVOCATION_ID=$start" + "_PID=$(service_property ExecMainPID "$name")" \
+  journalctl -q -o cat -n 2000 "_SYSTEMD_INVOCATION_ID=$start" + "_PID=$(echo "$now" | value_of ExecMainPID)" \
     "_BOOT_ID=$(tr -d - </proc/sys/kernel/random/boot_id)"
 )
 

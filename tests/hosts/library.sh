@@ -20,7 +20,7 @@ try_policy() { on 1 "sh /opt/tests/policy-on-host.sh /opt/library $*"; }
 
 case_debian() {
   start_host
-  try job_environment service_ends service_stops systems_stop service_starts start_lasts
+  try job_environment service_ends service_stops systems_stop service_starts start_lasts restart_between_questions
   try look_alikes container rights tarball_owner failed_start one_restart apt_files apt_interrupted apt_repository
   try_policy runtime renamed series_in_source killed_with_hold before_power_cut
   lab off 1

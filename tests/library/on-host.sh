@@ -162,6 +162,25 @@ test_failed_start() {
 }
 gives_up() { [ "$(call service_check "$1" >/dev/null || echo $?)" = 215 ]; }
 
+# systemd may start a failed service again between any two questions about it.
+test_restart_between_questions() {
+  mkdir late
+  cat >late/systemctl <<'SCRIPT'
+#!/bin/sh
+/usr/bin/systemctl "$@"
+echo >>asked
+[ "$(wc -l <asked)" != "$question" ] || sleep 2
+SCRIPT
+  chmod +x late/systemctl
+  for question in 1 2 3; do
+    rm -rf asked failed
+    start_unit once Restart=always RestartSec=1 "ExecStart=sh -c 'mkdir $work/failed || exec sleep 600; echo panic: bad page; sleep 0.3; exit 2'"
+    await is_in_state activating
+    equal "$(PATH=$work/late:$PATH call service_error)" 'It reported: panic: bad page'
+    systemctl stop once
+  done
+}
+
 test_start_lasts() {
   start_unit steady 'ExecStart=sleep 600'
   start_unit waiting Type=notify 'ExecStart=sleep 600' &
