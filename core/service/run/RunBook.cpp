@@ -13,6 +13,7 @@
 #include "core/service/run/Rollback.h"
 
 #include <QDir>
+#include <QFile>
 #include <QJsonDocument>
 #include <QUuid>
 
@@ -237,7 +238,8 @@ QString RunBook::lockPath(const RunId& id) const
 
 bool RunBook::isDrivenElsewhere(const RunId& id) const
 {
-    if (isOurs(id)) {
+    // Trying a vacant lock takes it for a moment, and other processes would take us for the driver.
+    if (isOurs(id) || !QFile::exists(lockPath(id))) {
         return false;
     }
     const auto lock = lockOf(id);

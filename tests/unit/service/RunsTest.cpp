@@ -16,6 +16,7 @@
 #include <QLockFile>
 #include <QSysInfo>
 
+#include <filesystem>
 #include <sys/stat.h>
 
 namespace quorate::service {
@@ -120,6 +121,19 @@ TEST_F(Runs, OneThatOnlyAnotherProgramCanReadIsNotGivenUpWhileThatCarriesItOut)
     EXPECT_TRUE(test::waitUntil([&] { return runs.damagedRuns(cluster) == std::vector{id}; }));
     EXPECT_TRUE(runs.command(id, run::RunCommand::Cancel));
     EXPECT_FALSE(context->hasActiveRun(cluster));
+}
+
+/// A command that met the lock at that moment would be sent to a process that only looks.
+TEST_F(Runs, LookingAtAPausedRunDoesNotTakeItsLock)
+{
+    const ClusterId cluster{text("c1")};
+    ASSERT_TRUE(store->journal().createRun({.id = RunId{text("r1")}, .cluster = cluster}));
+    const RunServiceImpl runs(*context, *registry, pool, store->journal());
+    const std::filesystem::path home = context->home.toStdString();
+    const auto earlier = std::filesystem::last_write_time(home) - std::chrono::hours(1);
+    std::filesystem::last_write_time(home, earlier);
+    EXPECT_FALSE(context->isRunMoving(cluster));
+    EXPECT_TRUE(std::filesystem::last_write_time(home) == earlier) << "a lock file came and went";
 }
 
 /// Both know the run and who has started it: with one lease they would both carry it out.
