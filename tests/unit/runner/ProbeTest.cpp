@@ -260,7 +260,8 @@ TEST(Availability, NeverCallsATimeWithoutDataServed)
     for (const char* seconds : {"-sss", "s-ss", "sss-", "s-sfs", "-sfs", "sfs-"}) {
         for (const Millis gap : {Millis(1), Millis(400), Millis(2999), Millis(60'000)}) {
             const std::string sentence = sentenceFor(seconds, gap);
-            EXPECT_THAT(sentence, testing::Not(testing::ContainsRegex("served( throughout|;)")));
+            EXPECT_THAT(sentence, testing::Not(testing::HasSubstr("served throughout")));
+            EXPECT_THAT(sentence, testing::Not(testing::HasSubstr("served;")));
             EXPECT_THAT(sentence, testing::HasSubstr("There is no data for"));
         }
     }
