@@ -104,8 +104,10 @@ bad_settings() {
   configure server_audit_events=connect
   ctl preflight
   expect_output 'Passed: .*configuration; host-1 and host-2'
-  configure $'bogus=1\nwsrep_cluster_address=gcomm://\nssl_cert=/etc/mysql/gone.pem'
-  preflight_finds 'unknown variable' 'lists no members' gone.pem
+  configure $'bogus=1\nwsrep_cluster_address=gcomm://'
+  preflight_finds 'unknown variable' 'lists no members'
+  configure ssl_cert=/etc/mysql/gone.pem
+  preflight_finds gone.pem
   configure ''
   on 2 'systemctl set-environment _WSREP_NEW_CLUSTER=--wsrep-new-cluster'
   plan galera-restart

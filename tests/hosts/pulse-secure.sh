@@ -271,6 +271,7 @@ case_tasks() {
   start_upgrade disabled-member 22.7R2.3 --param disabled-member="$(address_of 1)"
   guided 'Install the package' stage_and_install
   ctl_wait
+  await "the push, which must leave out the disabled member" grep -q push "$(host_file 2 /var/log/trace)"
   hosts=1 expect_version 22.6R2.3
   exits 1 on_member member-rejoin 1 --verify
   on 2 "curl -fsS -d '{\"member\": \"host-1\"}' 127.0.0.1:5432/dana-admin/enable"
