@@ -138,9 +138,9 @@ case_patroni() {
   ctl status
   expect_output '3\.0\.2, postgresql 15\.'
   refused other-series upgrade --component postgresql --to 17 --yes
-  expect_output pg_upgrade
+  expect_output 'Another major version .* repositories offer'
   refused other-component package stage "$(update_of postgresql-17 17.1)"
-  expect_output pg_upgrade
+  expect_output 'Another major version .* repositories offer'
   expect_nothing_to_do upgrade --to latest
   lab load
   direct upgrade --to 4.0.7

@@ -152,8 +152,9 @@ blocked_beforehand() {
   on "$primary" 'touch /tmp/hangs'
   sql "$primary" 'create table archived (); select pg_switch_wal()'
   refused checks-failed "${switchover[@]}"
-  expect_output 'would be aborted: .*"pg_basebackup"'
-  expect_output 'would be aborted: .*"psql"'
+  # A long error has a line for each item.
+  expect_output '(would be aborted:|^) +"pg_basebackup"'
+  expect_output '(would be aborted:|^) +"psql"'
   expect_output 'archiver is stuck'
   on "$first" 'systemctl stop backup'
   on "$primary" 'mv /tmp/hangs /tmp/fails'

@@ -5,7 +5,8 @@
 source "$(dirname "$0")/lib.sh"
 
 readonly calm_seconds=${QUORATE_CALM_SECONDS:-90}
-readonly frozen_seconds=6 cut_off_seconds=20 notice_seconds=15
+readonly frozen_seconds=6 cut_off_seconds=20
+readonly notice_seconds=20 # A pulse, two polls that wait 4 s for PostgreSQL, a rest between them and a discovery take up to 17 s.
 
 # Every status that is published for a busy, healthy cluster is green. A service that then hangs is noticed.
 stays_calm() { # hosts system
@@ -18,11 +19,13 @@ stays_calm() { # hosts system
   expect_equal "the verdicts" "$(grep '^{' driver.log | jq -sc 'map(.service | [.state, .verified, .problems[].text]) | unique')" \
     '[["serving",true]]'
   expect_unharmed 0
-  local began=$SECONDS
+  local began=$SECONDS log=$home/logs/quoratectl-polls.log lines
   on 1 "systemctl kill --signal STOP $(service_of "$2")"
+  lines=$(wc -l <"$log")
   await "the hang to be noticed" watch_shows 1 false
   note "the hang was noticed after $((SECONDS - began)) s"
   ((SECONDS - began <= notice_seconds)) || fail "that is too late"
+  sed "1,${lines}d" "$log" | grep ' host-1: ' | sed -n 1,3p | grep -v q_pulse || fail "no pulse noticed the hang"
   ctl_kill >/dev/null
 }
 
