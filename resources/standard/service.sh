@@ -83,7 +83,8 @@ service_last_log() (
   name=$(service_property Id "$@")
   unit_failed=d9b373ed55a64feb8242e02dbe79a49c # the ID of systemd's message
   # These come from one answer, because systemd may start the service again at any moment.
-  now=$(systemctl show -p NRestarts,InvocationID,ExecMainPID -- "$name") || service_unanswered InvocationID "$name" || exit
+  now=$(systemctl show -p NRestarts,InvocationID,ExecMainPID -- "$name") ||
+    service_unanswered InvocationID "$name" || exit
   # In a restart loop, the present start may not have reached its error yet.
   case $(echo "$now" | value_of NRestarts) in
     [1-9]*) start=$(journalctl -q -n 1 -o export "UNIT=$name" "MESSAGE_ID=$unit_failed" | value_of INVOCATION_ID) ;;

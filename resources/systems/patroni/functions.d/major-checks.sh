@@ -142,7 +142,8 @@ major_check_replica_room() {
   ! patroni_leads || return 0
   # shellcheck disable=SC2046 # the paths have no spaces
   reason=$(need_room_to_keep $(postgres_folders) 2>&1) && return
-  die "This replica's data will be deleted before the replica is rebuilt, because there is no room for both copies. $reason"
+  die "This replica's data will be deleted before the replica is rebuilt," \
+    "because there is no room for both copies. $reason"
 }
 
 # -------------------------------------------------------------------------------------------------- the database
