@@ -225,6 +225,11 @@ stage_and_install() {
 }
 on_member() { ctl task "$1" --param host="$(address_of "$2")" "${@:3}"; } # task host [options…]
 
+fits_disabled_member() {
+  ctl_json methods --param version=22.7R2.3 --param disabled-member="$(address_of 1)" |
+    jq -e 'any(.methods[]; .id == "pulse-disabled-member" and .fits)'
+}
+
 case_tasks() {
   local since
   since=$(date -u +%FT%TZ)
@@ -268,10 +273,11 @@ case_tasks() {
   refused gate-refused node reboot "$(address_of 2)"
   stand_in 1 '{"version": "22.6R2.3"}' >/dev/null
   also_accepted=(users-cut-off)
+  await "host-2 to see the disabled member" fits_disabled_member
   start_upgrade disabled-member 22.7R2.3 --param disabled-member="$(address_of 1)"
   guided 'Install the package' stage_and_install
   ctl_wait
-  await "the push, which must leave out the disabled member" grep -q push "$(host_file 2 /var/log/trace)"
+  await "the push, which must leave out the disabled member" has_occurred push
   hosts=1 expect_version 22.6R2.3
   exits 1 on_member member-rejoin 1 --verify
   on 2 "curl -fsS -d '{\"member\": \"host-1\"}' 127.0.0.1:5432/dana-admin/enable"
