@@ -7,6 +7,9 @@
 #include "tests/support/Environment.h"
 #include "tests/support/Test.h"
 
+#include <QJsonArray>
+
+#include <algorithm>
 #include <csignal>
 
 namespace quorate::sandboxtest {
@@ -16,6 +19,15 @@ namespace {
 constexpr Millis kProgramLimit = Seconds(60);
 
 QString nameOf(int node) { return QStringLiteral("node-%1").arg(node); }
+
+bool seesAllStarted(const ApiClient& node)
+{
+    const QJsonArray members = node.cluster().value(QStringLiteral("members")).toArray();
+    return std::none_of(members.begin(), members.end(), [](const QJsonValue& member) {
+        const QString state = member.toObject().value(QStringLiteral("state")).toString();
+        return state == QLatin1String("starting") || state == QLatin1String("unknown");
+    });
+}
 
 } // namespace
 
@@ -33,6 +45,8 @@ PracticeCluster::PracticeCluster(const QString& system, int nodes, int speed, in
     for (int node = 0; node < nodes + spare; ++node) {
         m_clients.emplace_back(folder(), port + node);
         EXPECT_EQ(m_clients.back().logIn(), 200);
+        // The program asks each node about itself, and its peers learn that a heartbeat later.
+        EXPECT_TRUE(eventually([&] { return seesAllStarted(m_clients.back()); }));
     }
 }
 
