@@ -22,8 +22,8 @@ readonly newest_packages=(rust-coreutils sudo-rs needrestart locales)
 
 verb_check() {
   local name
-  ((EUID == 0)) || die "the host lab needs root"
   [[ $(cat /etc/debian_version 2>/dev/null) == 12* ]] || die "the host lab needs Debian 12"
+  ((EUID == 0)) || die "the host lab needs root"
   for name in mmdebstrap ip ssh ssh-keygen openssl nsenter pgrep /usr/bin/python3; do
     command -v "$name" >/dev/null || die "the host lab needs '$name', which is not installed"
   done
