@@ -228,7 +228,7 @@ expect_drained() { # host command…
   kubectl create deployment "pinned-$SECONDS" --image localhost:5000/pause:3.10 --dry-run=client -o json |
     jq ".spec.template.spec.nodeSelector = {\"kubernetes.io/hostname\": \"host-$1\"}" | kubectl create -f -
   kubectl rollout status deployment
-  pod=$(kubectl get pods -o name --field-selector "spec.nodeName=host-$1" | head -n 1)
+  pod=$(kubectl get pods -o name --field-selector "spec.nodeName=host-$1" | sed -n 1p)
   "${@:2}"
   expect_equal "the evicted pod" "$(kubectl get "$pod" --ignore-not-found)" ''
   expect_equal "cordoned nodes" "$(cordoned)" ''
