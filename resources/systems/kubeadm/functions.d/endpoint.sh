@@ -35,7 +35,9 @@ network_endpoints() {
 # people use it, but an upgrade writes it into the configuration of kube-proxy.
 check_cluster_endpoint() (
   for name in controller-manager scheduler; do
-    refuse_other_plane "The $name of $node_name" "$(kubeconfig_field "/etc/kubernetes/$name.conf" server)"
+    file=/etc/kubernetes/$name.conf
+    url=$(kubeconfig_field "$file" server) || fail_unknown "$file cannot be read, or names no API server."
+    refuse_other_plane "The $name of $node_name" "$url"
   done
   network_endpoints | while read -r name url; do
     find_plane_at "$url"
