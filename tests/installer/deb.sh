@@ -6,7 +6,7 @@ set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")
 work=$(mktemp -d)
-readonly here work packages=$1 root=$work/root releases=(d7009745 0af48196)
+readonly here work packages=$1 root=$work/root releases=(0af48196 8e7712d8)
 readonly desktop_packages='^(libx11|libxcb|libwayland|libgl1|libegl|libgtk|libqt[56]gui|fontconfig|fonts-|gnome-|kwallet)'
 trap 'rm -rf --one-file-system "$work"' EXIT
 chmod 755 "$work"

@@ -366,11 +366,14 @@ Entries releasedEntries(const char* name)
 
 /// Those of 0af48196 are upgrades of etcd on the lab's hosts. One was killed in its parallel steps
 /// and in a hook, and then succeeded. The other was cancelled after its parallel jobs had failed.
+/// Those of 8e7712d8 are of the runs that OldReleaseTest.cpp describes, after they had ended.
 constexpr std::array kReleased{"63e04a1-succeeded",    "04b68de4-failed",
                                "04b68de4-waiting",     "04b68de4-interrupted",
                                "04b68de4-quorum-lost", "d7009745-taken-over",
                                "d7009745-take-over",   "d7009745-rollback",
-                               "0af48196-hooks",       "0af48196-parallel-cancelled"};
+                               "0af48196-hooks",       "0af48196-parallel-cancelled",
+                               "8e7712d8-batch",       "8e7712d8-undone",
+                               "8e7712d8-kept",        "8e7712d8-rollback"};
 
 /// The verdict after `from` has become `to` in `files`, and a stranger has signed the result.
 EvidenceVerdict judgedWith(Entries entries, const std::vector<const char*>& files, const char* from,

@@ -34,6 +34,7 @@ quorate_test(NAME service_unit IN service_tests LABEL unit TIMEOUT 1200
 quorate_test(NAME old_release IN integration_tests LABEL integration
   SOURCES
     OldAlertsTest.cpp
+    OldHostsTest.cpp
     OldReleaseTest.cpp
   LINKS quorate::service quorate::transport_support Qt6::Sql
   PROGRAMS quoratectl)

@@ -233,6 +233,54 @@ TEST(JobsOfRelease0af48196, ThoseThatWereStartedAheadDoNotRunAgain)
     }
 }
 
+struct RecordedHome {
+    const char* name;
+    int runs;
+    bool isInterrupted;
+};
+
+/// Each archive has a home of 0.6, and the answers.json of `run list` and of `run show` for every
+/// run. OldHostsTest.cpp describes and resumes "batch". In the others,
+/// it upgraded PostgreSQL from 15 to 17 on the lab's hosts:
+///   outage       after a rehearsal and an upgrade whose outage was undone, quoratectl was killed
+///                while the next upgrade ran pg_upgrade
+///   rollback     after a rehearsal and an upgrade that kept a replica, quoratectl was killed
+///                while the rollback copied the other nodes
+///   rolled-back  that rollback was resumed, and has succeeded
+class RunsOfRelease8e7712d8 : public OldRelease, public testing::WithParamInterface<RecordedHome> {
+    void SetUp() override { unpack((QByteArray("8e7712d8-") + GetParam().name).constData()); }
+};
+
+INSTANTIATE_TEST_SUITE_P(
+    Recorded, RunsOfRelease8e7712d8,
+    testing::Values(RecordedHome{"batch", 1, true}, RecordedHome{"outage", 3, true},
+                    RecordedHome{"rollback", 3, true}, RecordedHome{"rolled-back", 3, false}),
+    [](const auto& home) { return QByteArray(home.param.name).replace('-', '_').toStdString(); });
+
+TEST_P(RunsOfRelease8e7712d8, CommandsGiveTheRecordedAnswers)
+{
+    const QJsonObject answers = json("answers.json");
+    ASSERT_EQ(answers.size(), 1 + GetParam().runs);
+    expectAnswers(answers);
+}
+
+TEST_P(RunsOfRelease8e7712d8, PlansKeepTheirHashesAndAnInterruptedRunCanBeResumed)
+{
+    const auto all = openHome();
+    ASSERT_EQ(std::ssize(all->runs().runs()), GetParam().runs);
+    for (const RunSummaryPtr& each : all->runs().runs()) {
+        EXPECT_FALSE(each->isDamaged);
+        EXPECT_EQ(procedure::planHash(all->runs().planOf(each->id).value()), each->planHash);
+    }
+    const ClusterId cluster = all->clusters().clusters().at(0);
+    ASSERT_EQ(all->runs().activeRun(cluster).has_value(), GetParam().isInterrupted);
+    if (GetParam().isInterrupted) {
+        expectResumableAt(*all, cluster,
+                          json("answers.json").value(u"run list")[u".runs[0].step"].toInt());
+    }
+    EXPECT_TRUE(all->store().log().verifyActivity());
+}
+
 struct NotedFacts {
     const char* commit;
     int commands;
@@ -257,7 +305,10 @@ INSTANTIATE_TEST_SUITE_P(
                                "2ff618520fd6d5a21bc1925189884300725a7ceadc12fe25e2431f0218cec9d9"},
                     NotedFacts{"0af48196", 108, 10, 8, 13,
                                "fb7092dfd16a25e7be4393febd042ee87ae0a7ecd82ef0ad54f119bb3cfe1a27",
-                               "6f439fcd8a3accfae1b3135da454f8864a76b63b89defe15639ee06bbc49f754"}),
+                               "6f439fcd8a3accfae1b3135da454f8864a76b63b89defe15639ee06bbc49f754"},
+                    NotedFacts{"8e7712d8", 109, 8, 8, 13,
+                               "16e08bd65af2ccb8cf96922e011df6e68a2387fd24f8b5aa166c66b3ac7a8788",
+                               "a61526e885d31a67836fe6593b47181bc11208d2e6539163ab07aac3a86dcb68"}),
     [](const auto& release) { return release.param.commit; });
 
 TEST_P(NotedRelease, CommandsGiveTheRecordedAnswers)
