@@ -36,7 +36,8 @@ Line parseLine(const QString& text)
         QStringLiteral("counts"),   QStringLiteral("error"),    QStringLiteral("verification"),
         QStringLiteral("majority"), QStringLiteral("cordoned"), QStringLiteral("because"),
         QStringLiteral("without"),  QStringLiteral("unproved"), QStringLiteral("roles"),
-        QStringLiteral("cluster"),  QStringLiteral("member"),   QStringLiteral("voters")};
+        QStringLiteral("cluster"),  QStringLiteral("member"),   QStringLiteral("voters"),
+        QStringLiteral("gateway")};
     Line line;
     for (auto it = words.globalMatch(text); it.hasNext();) {
         const auto match = it.next();
@@ -95,6 +96,7 @@ Observation answerOf(const Line& line, const std::vector<Line>& lines)
     self.learner = line.has("learner");
     self.worker = line.has("worker");
     self.cordoned = line.has("cordoned");
+    self.secondHand = line.has("gateway");
     self.voter = line.isMember() && !self.learner && !line.has("worker");
     self.leader = line.has("leader");
     self.bootId = line.option("boot");

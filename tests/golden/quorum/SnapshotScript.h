@@ -21,6 +21,7 @@ namespace quorate::test {
 ///   node-9 ready cordoned            it takes no new work
 ///   node-9 ready without=web,ssh     services that it has and does not run; the others run both
 ///   node-9 ready unproved            it takes the others for voters, and there may be more
+///   node-9 ready gateway             what its cluster says of it, through a gateway
 ///   node-9 silent=60 because=off     its machine refuses the connection
 ///   at-least 1 replica               an availability rule, as in a plan; nodes then may have
 ///                                    roles=replica,web cluster=ID member=ID voters=3

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_test(NAME package_unit IN foundation_tests LABEL unit
   SOURCES
+    GpgvTest.cpp
     PackageTest.cpp
     Signer.cpp
   LINKS quorate::package OpenSSL::Crypto)

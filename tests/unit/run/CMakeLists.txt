@@ -18,5 +18,6 @@ quorate_test(NAME run_unit IN engine_tests LABEL unit
     ScheduleTest.cpp
     TakeUpTest.cpp
     TraceTest.cpp
+    TurnsTest.cpp
     ViewTest.cpp
   LINKS quorate::run)

@@ -235,6 +235,34 @@ TEST_F(Safeguards, ACancelDoesNotRestartAfterAFailedInstallation)
     EXPECT_EQ(tasks(), QStringList{u"repair:node-3"_s});
 }
 
+TEST_F(Safeguards, ACancelDoesNotRestartAfterAFailedInstallationThatWasSkipped)
+{
+    insert(kInstall + 1, u"Plugins"_s, {.installs = true});
+    insert(kInstall + 2, u"Reboot"_s, {.restarts = act::Command::Restarts::Host});
+    start();
+    go(u"Install"_s);
+    failStep();
+    ASSERT_TRUE(give(RunCommand::SkipStep));
+    go(u"Plugins"_s);
+    bench.succeed();
+    ASSERT_TRUE(give(RunCommand::Cancel));
+    go();
+    EXPECT_FALSE(log.contains(u"Reboot"_s));
+    EXPECT_EQ(view().steps.at(kInstall + 2).result.english(),
+              u"Not restarted because the installation failed");
+}
+
+TEST_F(Safeguards, ACleanupStepIsSkippedIfNothingWasDoneThatItWouldUndo)
+{
+    addDrain();
+    bench.plan.steps.at(kInstall).when = procedure::When::Leader;
+    start();
+    go();
+    EXPECT_EQ(bench.state.phase, RunPhase::Succeeded);
+    EXPECT_FALSE(log.contains(u"Rejoin"_s));
+    EXPECT_EQ(view().steps.at(kInstall + 2).result.english(), u"No cleanup is needed");
+}
+
 TEST_F(Safeguards, ACancelDoesNotReturnAnUnhealthyNode)
 {
     addDrain();
@@ -286,6 +314,33 @@ TEST_F(Safeguards, CancelNowNeedsNeitherADriverNorANode)
     EXPECT_EQ(view().phase, RunPhase::Cancelled);
     EXPECT_EQ(tasks(), (QStringList{u"drained"_s, u"step:0005"_s, u"repair:node-3"_s}));
     EXPECT_FALSE(give(RunCommand::CancelNow));
+}
+
+TEST_F(Safeguards, ALeaseThatArrivesLateMovesNoRunThatWasHandedOverOrHasEnded)
+{
+    const event::LeaseAnswered granted{false, std::optional(bench.now + Seconds(180))};
+    bench.feed(event::Started{bench.state.id, u"ops"_s, {}});
+    for (const RunCommand command : {RunCommand::HandOver, RunCommand::CancelNow}) {
+        ASSERT_TRUE(give(command));
+        const Transition late = bench.feed(granted);
+        EXPECT_FALSE(late.accepted);
+        EXPECT_FALSE(late.record);
+        EXPECT_TRUE(late.effects.empty());
+        EXPECT_EQ(view().stepNumber, 0);
+    }
+}
+
+TEST_F(Safeguards, ATimerMovesNoRunThatWasHandedOverOrHasEnded)
+{
+    start();
+    go(u"Install"_s);
+    for (const RunCommand command : {RunCommand::HandOver, RunCommand::CancelNow}) {
+        ASSERT_TRUE(give(command));
+        bench.wait(std::chrono::hours(1)); // beyond the step's limit
+        const Transition late = bench.feed(event::Woke{});
+        EXPECT_FALSE(late.accepted);
+        EXPECT_FALSE(late.record);
+    }
 }
 
 TEST_F(Safeguards, SilenceIsUnplannedUnlessAStepRebootsTheHost)

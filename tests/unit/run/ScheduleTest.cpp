@@ -79,6 +79,13 @@ TEST_F(ScheduledRun, AsksNothingUntilItIsDueAndTakesTheLeaseAfterItsChecks)
     EXPECT_FALSE(view().scheduledFor);
 }
 
+TEST_F(ScheduledRun, AHandOverIsRefusedAndDoesNotEndAHold)
+{
+    ASSERT_TRUE(give(RunCommand::Pause));
+    EXPECT_FALSE(give(RunCommand::HandOver));
+    EXPECT_EQ(attention(), u"start-held");
+}
+
 TEST_F(ScheduledRun, ANewWarningStopsItUntilItIsOverriddenByName)
 {
     wake();

@@ -202,6 +202,15 @@ TEST_F(PausedProbedRun, SavesItsResultsBeforeItReleasesTheLease)
     EXPECT_GT(journalledInterruption(), Seconds(3));
 }
 
+TEST_F(PausedProbedRun, ShowsNoResultsThatTheJournalDidNotTake)
+{
+    probe(false, Seconds(4));
+    ASSERT_GT(runner->view().probe.longestInterruption(), journalledInterruption());
+    journal.full = true;
+    runner->saveSamples();
+    EXPECT_EQ(runner->view().probe.longestInterruption(), journalledInterruption());
+}
+
 TEST_F(PausedProbedRun, SavesItsResultsBeforeAHandOver)
 {
     probe(false, Seconds(4));
@@ -275,6 +284,14 @@ TEST(Availability, AnInterruptionWhoseBeginningOrEndWasNotSeenIsALowerBound)
     }
     for (const char* seconds : {"sfffs", "s-sfffs-"}) {
         EXPECT_THAT(sentenceFor(seconds, Seconds(60)), testing::HasSubstr("was 3.0 s"));
+    }
+}
+
+TEST(Availability, SaysThatClientsWereStillFailingAtTheEnd)
+{
+    for (const char* seconds : {"ssf", "sfffsfff", "ssf-"}) {
+        EXPECT_THAT(sentenceFor(seconds, Seconds(60)),
+                    testing::HasSubstr("were failing when last tested"));
     }
 }
 
