@@ -282,7 +282,7 @@ bool DemoDriver::watchRun()
     }
     const bool waits = view->phase == run::RunPhase::Paused && view->attention;
     // An interrupted run is already being resumed.
-    if (waits && view->attention->code != QLatin1String("interrupted")) {
+    if (waits && view->attention->reason() != run::PauseReason::Interrupted) {
         picture(QStringLiteral("paused"));
         end(1, Text::layout("demo: the run needs attention: %1")
                    .arg(Text::sentences({view->attention->title, view->attention->next})));

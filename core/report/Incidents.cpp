@@ -15,10 +15,8 @@ namespace {
 /// Whether the run waits for a person although neither the plan nor a person asked it to.
 bool isUnplannedStop(const run::RunState& state)
 {
-    static const QStringList planned{u"paused"_s, u"point-of-no-return"_s, u"not-done"_s,
-                                     u"start-held"_s, u"handed-over"_s};
     return state.attention && state.phase == run::RunPhase::Paused
-           && !planned.contains(state.attention->code);
+           && !state.attention->traits().isPlanned;
 }
 
 /// Whether nothing that the run does explains why the node is out of service.

@@ -33,6 +33,7 @@ quorate_library(NAME run
     Journal.cpp
     Machine.cpp
     Offers.cpp
+    PauseReason.cpp
     Phases.cpp
     ProbeRecord.cpp
     Queries.cpp

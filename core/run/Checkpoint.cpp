@@ -13,8 +13,6 @@
 namespace quorate::run {
 namespace {
 
-/// The only stop that the new coordinator would not arrive at by itself.
-constexpr QLatin1String kServiceInterrupted("service-interrupted");
 constexpr qint64 kCheckpointCountMax = 1'000'000'000; ///< leaves room to count on
 
 /// A new coordinator checks everything again, so all that matters is whether the step has been
@@ -413,7 +411,7 @@ private:
         if (m_in.booleanOr("interrupted", false) && require(m_state.current >= 0, "interrupted")
             && !m_in.error()) {
             m_state.phase = RunPhase::Paused;
-            m_state.attention = attentionFor(plan(), m_state, kServiceInterrupted, {});
+            m_state.attention = attentionFor(plan(), m_state, PauseReason::ServiceInterrupted, {});
         }
     }
 
@@ -461,7 +459,7 @@ QJsonObject checkpointOf(const procedure::Plan& plan, const RunState& state)
          {"overrides", arrayFrom(state.watch.overrides, &OverrideView::check)},
          {"pastNoReturn", state.watch.isPastNoReturn},
          {"interruption", qint64(state.watch.interruption.count())},
-         {"interrupted", state.attention && state.attention->code == kServiceInterrupted},
+         {"interrupted", state.attention && !state.attention->traits().recurs},
          {"failed", state.problem},
          {"cancelling",
           state.phase == RunPhase::Cancelling || state.returnTo == RunPhase::Cancelling}});

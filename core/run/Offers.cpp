@@ -82,9 +82,7 @@ Text rechecks() { return Text::tr("Quorate checks the cluster again before it co
 
 bool isWrongVersion(const RunState& state)
 {
-    return state.attention
-           && (state.attention->code == QLatin1String("wrong-version")
-               || state.attention->code == QLatin1String("target-not-reached"));
+    return state.attention && state.attention->traits().offers == PauseOffers::CheckVersion;
 }
 
 /// Counts the upgraded nodes. Excludes a node that came back on its old version after the install,
@@ -258,44 +256,21 @@ CommandOffer confirmOffer(const Plan& plan, const RunState& state)
             .asks = detail::valueAsked(plan, state)};
 }
 
-/// For pauses before a step, where only the operator can decide. Empty for any other.
-std::vector<CommandOffer> decisionOffers(const Plan& plan, const RunState& state,
-                                         const QString& code)
+std::vector<CommandOffer> conditionOffers(const Plan& plan, const RunState& state)
 {
-    if (code == QLatin1String("value-missing")) {
-        return {
-            {.command = RunCommand::ConfirmDone,
-             .title = Text::tr("Enter value"),
-             .consequence = Text::tr("The run continues with this value. Your name is recorded"),
-             .asks = detail::valueAsked(plan, state)}};
-    }
-    if (code != QLatin1String("window-closed") && code != QLatin1String("fact-missing")) {
-        return {};
-    }
-    const PlanStep& step = stepAt(plan, state.current);
-    std::vector<CommandOffer> offers{{RunCommand::Resume, Text::tr("Check again"), rechecks()}};
-    if (code == QLatin1String("window-closed")) {
-        offers.push_back(
-            {RunCommand::SkipStep, Text::tr("Continue outside the window"),
-             Text::tr("This applies only to the next node or outage. Your name is recorded")});
-        return offers;
-    }
-    offers.push_back({RunCommand::RetryStep, Text::tr("Run step"),
-                      Text::tr("The step runs as if its condition were met")});
-    if (!step.closesObligation) {
+    std::vector<CommandOffer> offers{{RunCommand::Resume, Text::tr("Check again"), rechecks()},
+                                     {RunCommand::RetryStep, Text::tr("Run step"),
+                                      Text::tr("The step runs as if its condition were met")}};
+    if (const PlanStep& step = stepAt(plan, state.current); !step.closesObligation) {
         offers.push_back(skipOffer(plan, state, step));
     }
     return offers;
 }
 
 /// One node that cannot be restored must not keep the others down.
-bool mayLeaveToOperator(const RunState& state, const PlanStep& step, const QString& code)
+bool mayLeaveToOperator(const RunState& state, const PlanStep& step, const PauseTraits& pause)
 {
-    static const QStringList codes =
-        QStringLiteral("operation-failed job-lost outcome-unknown node-silent connection-lost "
-                       "limit-passed not-done")
-            .split(u' ');
-    return step.span != procedure::Span::None && codes.contains(code)
+    return step.span != procedure::Span::None && pause.mayLeaveToOperator
            && (step.closesObligation || state.returnTo == RunPhase::Cancelling);
 }
 
@@ -353,61 +328,88 @@ bool canHandOverAgain(const Plan& plan, const RunState& state)
            && before.node == stepAt(plan, state.current).node;
 }
 
-std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state,
-                                        const QString& code)
+CommandOffer markDoneOffer()
 {
-    if (code == QLatin1String("operation-failed")) {
-        return failureOffers(plan, state);
-    }
-    std::vector<CommandOffer> offers;
-    const PlanStep* step = state.current >= 0 ? &stepAt(plan, state.current) : nullptr;
-    const auto add = [&offers](RunCommand command, const Text& title, const Text& consequence) {
-        offers.push_back(CommandOffer{command, title, consequence});
-    };
-    const Text overrules =
-        Text::tr("The run continues as if the node had confirmed the step. Your name is recorded");
-    if (code == QLatin1String("job-lost")) {
-        add(RunCommand::RetryStep, Text::tr("Run step again"),
-            takesAway(*step)
-                ? Text::tr("The action runs again from the start, after a new quorum check")
-                : Text::tr("The action runs again from the start"));
-        if (!effectsOf(*step).backsUp) { // the backup of a lost job has not been downloaded
-            add(RunCommand::ConfirmDone, Text::tr("Mark as done"), overrules);
-        }
-    } else if (code == QLatin1String("warnings-not-accepted")) {
-        add(RunCommand::Resume, Text::tr("Check again"), Text::tr("The checks run again"));
-        add(RunCommand::SkipStep, Text::tr("Accept warnings"),
-            Text::tr("The run continues despite the warnings. Your name is recorded"));
-    } else if (code == QLatin1String("limit-passed")) {
-        add(RunCommand::Resume, Text::tr("Keep waiting"),
-            Text::tr("The timeout restarts. The step is not repeated, and the run continues once "
-                     "it has finished"));
-        if (state.returnTo != RunPhase::Cancelling && step->kind == StepKind::WaitAllReady) {
-            add(RunCommand::SkipStep, Text::tr("Stop waiting"),
-                skipConsequence(plan, state, *step));
-        }
-    } else if (code == QLatin1String("outcome-unknown")) {
-        add(RunCommand::Resume, Text::tr("Check again"),
-            Text::tr("Quorate checks again whether the step was completed"));
-        add(RunCommand::RetryStep, Text::tr("Retry step"), retriesAfterCheck());
-        add(RunCommand::ConfirmDone, Text::tr("Mark as done"), overrules);
-    } else if (code == QLatin1String("point-of-no-return")) {
-        add(RunCommand::Resume, Text::tr("Resume"),
-            Text::tr("The run passes the point of no return and can no longer be rolled back"));
-    } else if (code == QLatin1String("still-leader") && canHandOverAgain(plan, state)) {
-        add(RunCommand::RetryStep, Text::tr("Hand over again"),
-            Text::tr("The run repeats \"%1\", and then continues")
-                .arg(stepAt(plan, state.current - 1).title));
-        add(RunCommand::Resume, Text::tr("Resume"), rechecks());
-    } else if (isWrongVersion(state)) {
-        add(RunCommand::Resume, Text::tr("Check again"),
-            Text::tr("Quorate checks the version again. The installation is not repeated"));
-    } else {
-        add(RunCommand::Resume, Text::tr("Resume"),
-            code == QLatin1String("paused") ? Text::tr("The run continues with the next step")
-                                            : rechecks());
+    return {
+        RunCommand::ConfirmDone, Text::tr("Mark as done"),
+        Text::tr("The run continues as if the node had confirmed the step. Your name is recorded")};
+}
+
+std::vector<CommandOffer> lostJobOffers(const PlanStep& step)
+{
+    std::vector<CommandOffer> offers{
+        {RunCommand::RetryStep, Text::tr("Run step again"),
+         takesAway(step)
+             ? Text::tr("The action runs again from the start, after a new quorum check")
+             : Text::tr("The action runs again from the start")}};
+    if (!effectsOf(step).backsUp) { // the backup of a lost job has not been downloaded
+        offers.push_back(markDoneOffer());
     }
     return offers;
+}
+
+std::vector<CommandOffer> timeoutOffers(const Plan& plan, const RunState& state)
+{
+    std::vector<CommandOffer> offers{
+        {RunCommand::Resume, Text::tr("Keep waiting"),
+         Text::tr("The timeout restarts. The step is not repeated, and the run continues once "
+                  "it has finished")}};
+    if (const PlanStep& step = stepAt(plan, state.current);
+        state.returnTo != RunPhase::Cancelling && step.kind == StepKind::WaitAllReady) {
+        offers.push_back(
+            {RunCommand::SkipStep, Text::tr("Stop waiting"), skipConsequence(plan, state, step)});
+    }
+    return offers;
+}
+
+std::vector<CommandOffer> offersToGoOn(const Plan& plan, const RunState& state, PauseOffers kind)
+{
+    using enum RunCommand;
+    const CommandOffer resume{Resume, Text::tr("Resume"), rechecks()};
+    switch (kind) {
+    case PauseOffers::Resume: break;
+    case PauseOffers::NextStep:
+        return {{Resume, Text::tr("Resume"), Text::tr("The run continues with the next step")}};
+    case PauseOffers::EnterValue:
+        return {
+            {.command = ConfirmDone,
+             .title = Text::tr("Enter value"),
+             .consequence = Text::tr("The run continues with this value. Your name is recorded"),
+             .asks = detail::valueAsked(plan, state)}};
+    case PauseOffers::OverrunWindow:
+        return {{Resume, Text::tr("Check again"), rechecks()},
+                {SkipStep, Text::tr("Continue outside the window"),
+                 Text::tr("This applies only to the next node or outage. Your name is recorded")}};
+    case PauseOffers::DecideCondition: return conditionOffers(plan, state);
+    case PauseOffers::Retry: return failureOffers(plan, state);
+    case PauseOffers::RunAgain: return lostJobOffers(stepAt(plan, state.current));
+    case PauseOffers::AcceptWarnings:
+        return {{Resume, Text::tr("Check again"), Text::tr("The checks run again")},
+                {SkipStep, Text::tr("Accept warnings"),
+                 Text::tr("The run continues despite the warnings. Your name is recorded")}};
+    case PauseOffers::KeepWaiting: return timeoutOffers(plan, state);
+    case PauseOffers::SettleOutcome:
+        return {{Resume, Text::tr("Check again"),
+                 Text::tr("Quorate checks again whether the step was completed")},
+                {RetryStep, Text::tr("Retry step"), retriesAfterCheck()},
+                markDoneOffer()};
+    case PauseOffers::PassNoReturn:
+        return {
+            {Resume, Text::tr("Resume"),
+             Text::tr("The run passes the point of no return and can no longer be rolled back")}};
+    case PauseOffers::HandOverAgain:
+        if (canHandOverAgain(plan, state)) {
+            return {{RetryStep, Text::tr("Hand over again"),
+                     Text::tr("The run repeats \"%1\", and then continues")
+                         .arg(stepAt(plan, state.current - 1).title)},
+                    resume};
+        }
+        break;
+    case PauseOffers::CheckVersion:
+        return {{Resume, Text::tr("Check again"),
+                 Text::tr("Quorate checks the version again. The installation is not repeated")}};
+    }
+    return {resume};
 }
 
 CommandOffer overrideOffer(const Plan& plan, const RunState& state,
@@ -463,12 +465,10 @@ CommandOffer pauseOffer(const Plan& plan, const RunState& state)
 
 std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
 {
-    const QString code = state.attention ? state.attention->code : QString();
-    std::vector<CommandOffer> offers = decisionOffers(plan, state, code);
-    if (offers.empty()) {
-        offers = problemOffers(plan, state, code);
-    }
-    if (state.current >= 0 && mayLeaveToOperator(state, stepAt(plan, state.current), code)) {
+    const PauseTraits& pause =
+        pauseTraits(reasonOf(state.attention).value_or(PauseReason::Unknown));
+    std::vector<CommandOffer> offers = offersToGoOn(plan, state, pause.offers);
+    if (state.current >= 0 && mayLeaveToOperator(state, stepAt(plan, state.current), pause)) {
         offers.push_back(
             {RunCommand::SkipStep, Text::tr("Continue without this step"),
              Text::tr("The remaining steps will run. You must complete this one manually")});
@@ -526,7 +526,7 @@ std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
     }
     if (state.live.overlay) {
         offers.push_back({RunCommand::Resume, Text::tr("Resume"), state.live.overlay->next});
-        if (state.live.overlay->code != QLatin1String("journal-failed")) {
+        if (state.live.overlay->reason() != PauseReason::JournalFailed) {
             if (state.stage == Stage::Ask) {
                 offers.push_back(confirmOffer(plan, state));
             }

@@ -42,7 +42,7 @@ inline constexpr Millis kUnplannedSilence = Seconds(10);
                                              const procedure::PlanStep& step, QString output);
 /// Builds the texts that explain why a run waits for a person.
 [[nodiscard]] Attention attentionFor(const procedure::Plan& plan, const RunState& state,
-                                     const QString& code, const Text& what,
+                                     PauseReason reason, const Text& what,
                                      std::optional<Error> error = {});
 
 } // namespace quorate::run

@@ -128,16 +128,9 @@ bool needsNoLease(RunCommand command)
     return command == RunCommand::CancelNow || command == RunCommand::HandOver;
 }
 
-bool Attention::isFailure() const
+std::optional<PauseReason> reasonOf(const std::optional<Attention>& attention)
 {
-    static const QStringList problems{
-        QStringLiteral("operation-failed"),    QStringLiteral("wrong-version"),
-        QStringLiteral("verification-failed"), QStringLiteral("outcome-unknown"),
-        QStringLiteral("limit-passed"),        QStringLiteral("obligation-unverified"),
-        QStringLiteral("connection-lost"),     QStringLiteral("job-lost"),
-        QStringLiteral("target-not-reached"),  QStringLiteral("not-whole"),
-        QStringLiteral("not-repaired"),        QStringLiteral("service-interrupted")};
-    return problems.contains(code);
+    return attention ? std::optional(attention->reason()) : std::nullopt;
 }
 
 bool RunSummary::hasRepaired(const ObligationView& task) const
@@ -158,8 +151,8 @@ Text RunSummary::result() const
 {
     if (scheduledFor) {
         return !attention ? Text::tr("Scheduled for %1").arg(startTimeText(*scheduledFor))
-               : attention->code == u"start-missed" ? Text::tr("Start missed")
-                                                    : displayName(RunPhase::Ready);
+               : attention->reason() == PauseReason::StartMissed ? Text::tr("Start missed")
+                                                                 : displayName(RunPhase::Ready);
     }
     if (hasBlockedFix && rolledBackBy.value.isEmpty()) {
         return Text::tr("Security fix blocked");

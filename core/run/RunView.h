@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/procedure/check/Inspection.h"
+#include "core/run/PauseReason.h"
 #include "core/run/Phases.h"
 #include "core/run/ProbeRecord.h"
 
@@ -124,7 +125,7 @@ struct Unserved {
 
 /// Why a run waits for a person.
 struct Attention {
-    QString code;  ///< "gate-refused", "wrong-version", "limit-passed", "verification-failed", …
+    QString code;  ///< that of a PauseReason, unless it is from a colleague's record
     Text title;    ///< one sentence: what happened, to which node
     Text unharmed; ///< what is unharmed
     Text next;     ///< the safe next step
@@ -135,10 +136,12 @@ struct Attention {
     Text detail{};
     bool reassures = false;             ///< `unharmed` would mislead during an outage
     std::optional<Unserved> unserved{}; ///< only in a view
-    /// Whether the work itself went wrong. A run that is ended during such a pause has failed.
-    [[nodiscard]] bool isFailure() const;
+    [[nodiscard]] PauseReason reason() const { return pauseReasonOf(code); }
+    [[nodiscard]] const PauseTraits& traits() const { return pauseTraits(reason()); }
+    [[nodiscard]] bool isFailure() const { return traits().isFailure; }
     bool operator==(const Attention&) const = default;
 };
+[[nodiscard]] std::optional<PauseReason> reasonOf(const std::optional<Attention>& attention);
 
 struct VotersPoint {
     TimePoint at;

@@ -305,8 +305,7 @@ Text adviceOf(const Plan& plan, const RunState& state)
     }
     // The failed poll may be older than the interruption, or than the host's report of a lost job.
     const bool mayBeBack =
-        state.phase == RunPhase::Resuming
-        || (state.attention && state.attention->code == QLatin1String("job-lost"));
+        state.phase == RunPhase::Resuming || (reasonOf(state.attention) == PauseReason::JobLost);
     for (const NodeId& node : state.watch.silent) {
         if (const NodeRecord* record = state.live.snapshot->node(node);
             record != nullptr && record->error && !mayBeBack) {
@@ -394,12 +393,11 @@ void addGuidance(const Plan& plan, const RunState& state, RunView& view)
     view.advice = adviceOf(plan, state);
     if (view.attention
         && state.batch.isOpen) { // the other turns have gone on since this one stopped
-        const Attention now = attentionFor(plan, state, view.attention->code, {});
+        const Attention now = attentionFor(plan, state, view.attention->reason(), {});
         view.attention->unharmed = now.unharmed;
         view.attention->reassures = now.reassures;
     }
-    if (view.attention && view.attention->code == QLatin1String("connection-lost")
-        && !view.advice.isEmpty()) {
+    if (reasonOf(view.attention) == PauseReason::ConnectionLost && !view.advice.isEmpty()) {
         view.attention->next = detail::lostConnection(plan, state).advice;
     }
 }
@@ -455,7 +453,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
                          "continue, or end the run now and leave the node as it is.");
         }
     } else if (state.stage == Stage::Ask) {
-        view.attention = attentionFor(plan, state, QStringLiteral("manual"), {});
+        view.attention = attentionFor(plan, state, PauseReason::Manual, {});
         view.attention->title = view.steps[static_cast<std::size_t>(state.current)].title;
         view.attention->next = view.steps[static_cast<std::size_t>(state.current)].instructions;
     }

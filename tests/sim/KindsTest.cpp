@@ -306,7 +306,7 @@ TEST_F(Kinds, APauseNamesANodeThatIsDrainedButStillVotes)
     state.steps.resize(planned().value().steps.size());
     state.obligations = {{.title = u"Cordoned"_s, .openedAt = TimePoint(), .node = host(2)}};
     const auto namesNode = [&] {
-        return run::attentionFor(planned().value(), state, u"paused"_s, {})
+        return run::attentionFor(planned().value(), state, run::PauseReason::Paused, {})
             .unharmed.english()
             .contains(host(2).value);
     };

@@ -260,8 +260,8 @@ private:
                 return std::ranges::find(view.offers, command, &run::CommandOffer::command)
                        != view.offers.end();
             };
-            if (offers(run::RunCommand::RetryStep) && view.attention
-                && view.attention->code == u"still-leader") {
+            if (offers(run::RunCommand::RetryStep)
+                && run::reasonOf(view.attention) == run::PauseReason::StillLeader) {
                 print(Text::tr("To hand over again: quoratectl run retry %1").arg(view.id.value));
             }
             if (offers(run::RunCommand::RetryStep) && !offers(run::RunCommand::Resume)) {

@@ -104,8 +104,7 @@ void meet(Flow& flow)
     RunState& state = flow.state();
     const bool isUntouched = state.batch.meetings == 0;
     if (isUntouched && state.pauseWished) {
-        flow.pause(QStringLiteral("paused"),
-                   Text::tr("the next step is \"%1\"").arg(flow.step().title));
+        flow.pause(PauseReason::Paused, Text::tr("the next step is \"%1\"").arg(flow.step().title));
         return;
     }
     if (isUntouched && repeatsLapsedChecks(flow)) {
@@ -129,15 +128,17 @@ void closeBatch(Flow& flow)
     flow.nextStep();
 }
 
-/// What the stopped turn does when the operator lets one with the code `stop` go on. Checking again
-/// is always safe, but a retry or a consent covers only the turns that stopped for the same reason.
-std::optional<RunCommand> commandToFollow(const Turn& turn, RunCommand given, const QString& stop)
+/// What the stopped turn does when the operator lets one that paused for `stop` go on. Checking
+/// again is always safe, but a retry or a consent covers only the turns that stopped for the same
+/// reason.
+std::optional<RunCommand> commandToFollow(const RunState& state, RunCommand given, PauseReason stop)
 {
-    const QString code = turn.attention ? turn.attention->code : QString();
-    if (code == QLatin1String("operation-failed")) {
-        return given == RunCommand::RetryStep && code == stop ? std::optional(given) : std::nullopt;
+    const PauseTraits& own = pauseTraits(reasonOf(state.attention).value_or(PauseReason::Unknown));
+    if (own.offers == PauseOffers::Retry) {
+        return given == RunCommand::RetryStep && own.reason == stop ? std::optional(given)
+                                                                    : std::nullopt;
     }
-    if (code == QLatin1String("point-of-no-return") && code != stop) {
+    if (own.offers == PauseOffers::PassNoReturn && own.reason != stop) {
         return std::nullopt;
     }
     return RunCommand::Resume;
@@ -274,7 +275,7 @@ void suspendBatch(RunState& state)
     }
 }
 
-void passOnToBatch(Flow& flow, const event::Commanded& commanded, const QString& stop)
+void passOnToBatch(Flow& flow, const event::Commanded& commanded, std::optional<PauseReason> stop)
 {
     RunState& state = flow.state();
     if (state.live.overlay) {
@@ -284,8 +285,9 @@ void passOnToBatch(Flow& flow, const event::Commanded& commanded, const QString&
         const bool isStopped = state.phase == RunPhase::Paused;
         const bool isCancelled = (isStopped ? state.returnTo : state.phase) == RunPhase::Cancelling;
         if (commanded.command != RunCommand::Cancel) {
-            const auto command = commandToFollow(state, commanded.command, stop);
-            if (isStopped && command && !stop.isEmpty()) {
+            const auto command =
+                stop ? commandToFollow(state, commanded.command, *stop) : std::nullopt;
+            if (isStopped && command) {
                 Commands(flow).obey({.command = *command, .by = commanded.by});
             }
         } else if (state.isSuspended) {

@@ -32,8 +32,8 @@ void enterStepOrBatch(Flow& flow, int index);
 [[nodiscard]] bool waitsForBatch(Flow& flow);
 /// The other turns sleep until the run's own has the lease and has polled every node.
 void suspendBatch(RunState& state);
-/// Gives the other turns a command that the run's own has obeyed while it had the code `stop`.
-void passOnToBatch(Flow& flow, const event::Commanded& commanded, const QString& stop);
+/// Gives the other turns a command that the run's own has obeyed while it was paused for `stop`.
+void passOnToBatch(Flow& flow, const event::Commanded& commanded, std::optional<PauseReason> stop);
 /// Call it after each event. It lets waiting turns go on, chooses the run's own, and ends the
 /// batch.
 void settleBatch(Flow& flow);

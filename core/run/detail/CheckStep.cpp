@@ -70,12 +70,12 @@ void judgeResults(Flow& flow, const std::vector<procedure::CheckResult>& results
     const bool isSettling = !plan.policy.repairs.isEmpty() && isWorkOver(plan, state)
                             && flow.now() - state.stageSince < lookLimit(plan) / 2;
     if (!blocking.code.isEmpty() && !isSettling) {
-        pauseOnceSettled(flow, QStringLiteral("checks-failed"), blocking.text);
+        pauseOnceSettled(flow, PauseReason::ChecksFailed, blocking.text);
         flow.offerOverrides(failed);
     } else if (!failed.empty()) {
         flow.waitFor(blocking.code.isEmpty() ? unknown : blocking);
     } else if (!warnings.isEmpty()) {
-        flow.pause(QStringLiteral("warnings-not-accepted"), Text::join(warnings, "; "));
+        flow.pause(PauseReason::WarningsNotAccepted, Text::join(warnings, "; "));
     } else {
         if (!accepted.isEmpty()) {
             notes.prepend(Text::tr("Passed with accepted warnings: %1")

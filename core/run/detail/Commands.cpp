@@ -16,13 +16,6 @@ namespace quorate::run::detail {
 
 namespace {
 
-/// Pauses that need no operator once the coordinator is back.
-bool goesOnByItself(const Attention& attention)
-{
-    return attention.code == QLatin1String("interrupted")
-           || attention.code == QLatin1String("paused");
-}
-
 Result<void> checkValue(const CommandOffer& offer, const std::optional<QString>& value)
 {
     if (offer.asks && !value) {
@@ -104,7 +97,7 @@ bool Commands::takeUp()
     m_state.live.memory.gapSince = before.gapSince;
     m_state.live.progress.reset();
     if (m_state.phase == RunPhase::Paused) {
-        m_state.pausedBefore = m_state.attention && !goesOnByItself(*m_state.attention);
+        m_state.pausedBefore = m_state.attention && !m_state.attention->traits().goesOnByItself;
     } else if (m_state.phase != RunPhase::Resuming) {
         m_state.returnTo = m_state.phase;
         m_state.pausedBefore = false;
@@ -119,12 +112,11 @@ bool Commands::takeUp()
 void Commands::letGo()
 {
     const bool waits = m_state.phase == RunPhase::Paused && m_state.attention;
-    m_state.live.overlay = waits
-                               ? *m_state.attention
-                               : attentionFor(m_plan, m_state,
-                                              m_state.isHandedOver ? QStringLiteral("handed-over")
-                                                                   : QStringLiteral("interrupted"),
-                                              {});
+    m_state.live.overlay = waits ? *m_state.attention
+                                 : attentionFor(m_plan, m_state,
+                                                m_state.isHandedOver ? PauseReason::HandedOver
+                                                                     : PauseReason::Interrupted,
+                                                {});
 }
 
 bool Commands::giveWay(const Error& refusal)
@@ -203,20 +195,20 @@ bool Commands::obey(const event::Commanded& commanded)
     }
     case RunCommand::RetryStep:
         m_state.phase = m_state.returnTo;
-        if (m_state.attention->code == QLatin1String("still-leader")) {
+        if (m_state.attention->reason() == PauseReason::StillLeader) {
             repeatHandover(m_flow);
             break;
         }
         m_state.tries = 0;
         m_state.conditionWaived =
-            m_state.conditionWaived || m_state.attention->code == QLatin1String("fact-missing");
-        m_flow.reenter(m_state.attention->code == QLatin1String("fact-missing") ? Stage::Look
-                                                                                : Stage::Probe);
+            m_state.conditionWaived || m_state.attention->reason() == PauseReason::FactMissing;
+        m_flow.reenter(m_state.attention->reason() == PauseReason::FactMissing ? Stage::Look
+                                                                               : Stage::Probe);
         break;
     case RunCommand::SkipStep: skipCommanded(commanded.by); break;
     case RunCommand::ConfirmDone: confirmCommanded(commanded); break;
     case RunCommand::ConfirmNotDone:
-        m_flow.pause(QStringLiteral("not-done"), Text::tr("reported by %1").arg(commanded.by));
+        m_flow.pause(PauseReason::NotDone, Text::tr("reported by %1").arg(commanded.by));
         break;
     }
     return true;
@@ -246,7 +238,7 @@ void Commands::resumeCommanded()
         return;
     }
     m_state.phase = m_state.returnTo;
-    if (m_state.attention && m_state.attention->code == QLatin1String("point-of-no-return")) {
+    if (reasonOf(m_state.attention) == PauseReason::PointOfNoReturn) {
         m_state.watch.isPastNoReturn = true;
     }
     if (m_state.stage == Stage::Lease || m_state.lease != LeaseState::Held) {
@@ -304,7 +296,7 @@ void Commands::endNow(bool isReplaced)
 void Commands::cancelCommanded()
 {
     const bool paused = m_state.phase == RunPhase::Paused;
-    const QString code = m_state.attention ? m_state.attention->code : QString();
+    const std::optional<PauseReason> reason = reasonOf(m_state.attention);
     noteFailure();
     m_state.pauseWished = false;
     if (m_state.phase == RunPhase::Resuming) {
@@ -339,8 +331,7 @@ void Commands::cancelCommanded()
         m_flow.nextStep();
         return;
     }
-    if (paused
-        && (code == QLatin1String("operation-failed") || code == QLatin1String("job-lost"))) {
+    if (paused && (reason == PauseReason::OperationFailed || reason == PauseReason::JobLost)) {
         m_flow.finishStep(StepState::Failed, m_flow.progress().result);
         m_flow.nextStep();
         return;
@@ -397,14 +388,13 @@ void Commands::cancelAtWork()
 void Commands::skipCommanded(const QString& by)
 {
     m_state.phase = m_state.returnTo;
-    if (m_state.attention && m_state.attention->code == QLatin1String("window-closed")) {
+    if (reasonOf(m_state.attention) == PauseReason::WindowClosed) {
         m_state.windowWaivedUntil = std::max(endOfWork(m_plan, m_state.current),
                                              procedure::batchAt(m_plan, m_state.current).last);
         m_flow.reenter(Stage::Look);
         return;
     }
-    const bool accepted =
-        m_state.attention && m_state.attention->code == QLatin1String("warnings-not-accepted");
+    const bool accepted = reasonOf(m_state.attention) == PauseReason::WarningsNotAccepted;
     m_state.attention.reset();
     StepProgress& progress = m_flow.progress();
     progress.leftOut = !accepted;

@@ -29,7 +29,7 @@ bool Conditions::lacks(const Text& what, const Text& whyItWasSkipped)
     // A node that is still starting may report it in a moment.
     if (m_own->self.state == NodeState::Ready
         || m_flow.now() - m_state.stageSince >= lookLimit(m_plan) / 2) {
-        m_flow.pause(QStringLiteral("fact-missing"), missing);
+        m_flow.pause(PauseReason::FactMissing, missing);
     } else {
         m_flow.waitFor({QStringLiteral("fact"), missing});
     }
@@ -122,7 +122,7 @@ bool Conditions::hasValues()
         }
     }
     if (const auto missing = valueAsked(m_plan, m_state); missing && m_flow.guards().values) {
-        m_flow.pause(QStringLiteral("value-missing"), missing->title);
+        m_flow.pause(PauseReason::ValueMissing, missing->title);
         return false;
     }
     return true;

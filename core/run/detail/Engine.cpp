@@ -370,8 +370,7 @@ bool Engine::handle(const event::Sampled& sampled)
     m_flow.touch();
     m_state.probe.add(sampled.record);
     Watch& watch = m_state.watch;
-    const bool isReported =
-        m_state.attention && m_state.attention->code == QLatin1String("service-interrupted");
+    const bool isReported = reasonOf(m_state.attention) == PauseReason::ServiceInterrupted;
     const bool hasBegun = std::ranges::any_of(m_state.steps, &StepProgress::attempts);
     if (isReported || !hasBegun || !m_state.nodesDown.empty()) {
         watch.servedSince = m_flow.now();
@@ -427,7 +426,7 @@ bool Engine::handle(const event::LeaseAnswered& answered)
         m_flow.request(effect::LookNow{});
     }
     if (error.kind == ErrorKind::Conflict) {
-        m_flow.pause(QStringLiteral("lease-held"), error.message, error);
+        m_flow.pause(PauseReason::LeaseHeld, error.message, error);
     } else {
         m_flow.request(effect::AcquireLease{leaseOwner(m_state), m_plan.procedureTitle.english(),
                                             pollPause(m_plan)});
@@ -468,7 +467,7 @@ bool Engine::handle(const event::Interrupted&)
 
 bool Engine::handle(const event::JournalFailed& failed)
 {
-    m_state.live.overlay = attentionFor(m_plan, m_state, QStringLiteral("journal-failed"),
+    m_state.live.overlay = attentionFor(m_plan, m_state, PauseReason::JournalFailed,
                                         failed.error.message, failed.error);
     if (!failed.error.cure.isEmpty()) { // the cause may not be a full disk
         m_state.live.overlay->next =
@@ -486,7 +485,7 @@ bool Engine::pausesForHostKey()
     for (const NodeRecord& record : m_state.live.snapshot->nodes) {
         if (waits && record.error && record.error->code == QLatin1String("host-key-changed")
             && record.attemptedAt >= m_state.stageSince) {
-            m_flow.pause(record.error->code, describe(*record.error), record.error);
+            m_flow.pause(PauseReason::HostKeyChanged, describe(*record.error), record.error);
             return true;
         }
     }
@@ -506,7 +505,7 @@ bool Engine::pausesForConnection()
         || m_flow.now() - lost->failingSince.value_or(m_flow.now()) < kHeldSilenceMax) {
         return false;
     }
-    m_flow.pause(QStringLiteral("connection-lost"), {}, lost->error);
+    m_flow.pause(PauseReason::ConnectionLost, {}, lost->error);
     return true;
 }
 
@@ -554,8 +553,8 @@ bool Engine::handle(const event::Resumed&) { return Commands(m_flow).takeUp(); }
 
 bool Engine::handle(const event::Commanded& commanded)
 {
-    const bool isStopped = m_state.phase == RunPhase::Paused && m_state.attention;
-    const QString stop = isStopped ? m_state.attention->code : QString();
+    const std::optional<PauseReason> stop =
+        m_state.phase == RunPhase::Paused ? reasonOf(m_state.attention) : std::nullopt;
     if (!Commands(m_flow).obey(commanded)) {
         return false;
     }

@@ -204,7 +204,7 @@ bool Flow::stopsForInterruption()
         return false;
     }
     m_state.watch.servedSince = m_at;
-    pause(QStringLiteral("service-interrupted"),
+    pause(PauseReason::ServiceInterrupted,
           Text::tr("it lasted %1, and the limit is %2")
               .arg(toDurationText(std::chrono::ceil<Seconds>(
                        std::exchange(m_state.watch.interruption, Millis(0)))),
@@ -249,7 +249,7 @@ void Flow::nextStep()
             && !m_state.batch.isOpen && !isBetweenHooks(m_plan, m_state, index)
             && outageEndAt(m_plan, m_state, index) == OutageEnd::None) {
             m_state.stage = Stage::Between;
-            pause(QStringLiteral("paused"),
+            pause(PauseReason::Paused,
                   Text::tr("the next step is \"%1\"").arg(stepAt(m_plan, index).title));
             return;
         }
@@ -266,7 +266,7 @@ void Flow::nextStep()
     }
     for (const ObligationView& obligation : m_state.obligations) {
         if (obligation.isOpen()) {
-            pause(QStringLiteral("obligation-open"), obligation.text());
+            pause(PauseReason::ObligationOpen, obligation.text());
             return;
         }
     }
@@ -338,9 +338,9 @@ void Flow::finish(RunPhase phase)
     }
 }
 
-void Flow::pause(const QString& code, const Text& what, std::optional<Error> error)
+void Flow::pause(PauseReason reason, const Text& what, std::optional<Error> error)
 {
-    Attention attention = attentionFor(m_plan, m_state, code, what, std::move(error));
+    Attention attention = attentionFor(m_plan, m_state, reason, what, std::move(error));
     const bool resumes = m_state.phase == RunPhase::Resuming;
     if (!resumes) {
         m_state.returnTo =
@@ -382,20 +382,21 @@ void Flow::offerIfAwaited(const QString& reason, const QString& check)
 void Flow::limitPassed()
 {
     const Text missing = m_state.live.memory.missing;
-    const auto stop = [&](const char* code) { pause(QString::fromLatin1(code), missing); };
+    const auto stop = [&](PauseReason reason) { pause(reason, missing); };
     switch (m_state.stage) {
-    case Stage::Lease: stop("lease-unreachable"); return;
+    case Stage::Lease: stop(PauseReason::LeaseUnreachable); return;
     case Stage::LookAll:
         reenter(m_state.stageBefore);
         return; // the gates deal with whatever is still unknown
     case Stage::Look:
         if (step().kind == StepKind::Gate || takesAway(step())) {
-            stop("gate-unknown");
+            stop(PauseReason::GateUnknown);
         } else if (m_state.phase != RunPhase::Cancelling
                    && beginsOutage(m_plan, m_state, m_state.current)) {
-            stop("outage-refused");
+            stop(PauseReason::OutageRefused);
         } else {
-            stop(step().kind == StepKind::Checks ? "checks-failed" : "node-silent");
+            stop(step().kind == StepKind::Checks ? PauseReason::ChecksFailed
+                                                 : PauseReason::NodeSilent);
             for (const procedure::CheckSpec& check : m_plan.checks) {
                 offerIfAwaited(check.id, check.id);
             }
@@ -405,17 +406,17 @@ void Flow::limitPassed()
         if (m_state.newKey) {
             foundNotDone(); // all we can know is that the act failed
         } else {
-            stop("outcome-unknown");
+            stop(PauseReason::OutcomeUnknown);
         }
         return;
-    case Stage::Verify: stop("obligation-unverified"); return;
+    case Stage::Verify: stop(PauseReason::ObligationUnverified); return;
     case Stage::Target: stopOffTarget(*this); return;
     case Stage::Preflight:
-    case Stage::Compare: stop("inspection-silent"); return;
+    case Stage::Compare: stop(PauseReason::InspectionSilent); return;
     case Stage::Sent:
     case Stage::Follow:
     case Stage::WaitBack:
-    case Stage::WaitReady: stop("limit-passed"); return;
+    case Stage::WaitReady: stop(PauseReason::LimitPassed); return;
     case Stage::Idle:
     case Stage::Between:
     case Stage::RetryPause:
@@ -524,7 +525,7 @@ void Flow::failOperation(const Error& error)
         m_state.stage = Stage::Look;
     }
     const bool isLost = error.code == QLatin1String("job-lost");
-    pause(isLost ? error.code : QStringLiteral("operation-failed"), error.message, error);
+    pause(isLost ? PauseReason::JobLost : PauseReason::OperationFailed, error.message, error);
     if (isHook(failed.act)) {
         procedure::CheckResult hook;
         hook.id = hookId(*commandIn(failed.act));
@@ -551,7 +552,7 @@ void Flow::operationSucceeded(const Text& text)
     if (!step().data.capture.isEmpty() && !m_state.values.contains(step().id)
         && m_state.phase != RunPhase::Cancelling && m_guards.values) {
         enterStage(Stage::Value);
-        pause(QStringLiteral("value-missing"), valueAsked(m_plan, m_state)->title);
+        pause(PauseReason::ValueMissing, valueAsked(m_plan, m_state)->title);
         return;
     }
     if (step().closesObligation && step().act

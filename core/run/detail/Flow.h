@@ -23,8 +23,8 @@ public:
     void dropStep(const Text& why = Text::tr("The run was cancelled"));
     void nextStep();
     void finish(RunPhase phase);
-    /// Waits for a person. The codes are those of attentionFor.
-    void pause(const QString& code, const Text& what, std::optional<Error> error = {});
+    /// Waits for a person.
+    void pause(PauseReason reason, const Text& what, std::optional<Error> error = {});
     /// Lets the operator override those of the checks that may be, if the run has just paused.
     void offerOverrides(const std::vector<procedure::CheckResult>& failed);
     void offerIfAwaited(const QString& reason, const QString& check);

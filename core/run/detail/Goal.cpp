@@ -67,7 +67,7 @@ void judgeTarget(Flow& flow)
 void stopOffTarget(Flow& flow)
 {
     const bool isUnrepaired = flow.state().live.memory.reason.startsWith(kUnrepaired);
-    flow.pause(QLatin1String(isUnrepaired ? "not-repaired" : "target-not-reached"),
+    flow.pause(isUnrepaired ? PauseReason::NotRepaired : PauseReason::TargetNotReached,
                flow.state().live.memory.missing);
     for (const QString& id : mustBeGone(flow)) {
         flow.offerIfAwaited(kUnrepaired + id, id);

@@ -393,7 +393,7 @@ bool Inspector::passes(const Results& results, const QStringList& excused, Momen
             lines.append(Text::join(
                 {result.text.isEmpty() ? result.title : result.text, result.cure}, ". "));
         }
-        m_flow.pause(isBefore ? QStringLiteral("preflight-failed") : QStringLiteral("not-whole"),
+        m_flow.pause(isBefore ? PauseReason::PreflightFailed : PauseReason::NotWhole,
                      Text::join(lines, "; "));
         m_flow.offerOverrides(blocking);
     }

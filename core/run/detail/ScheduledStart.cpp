@@ -21,7 +21,7 @@ bool isStarting(const RunState& state)
 /// Nullopt once the operator has been told that the run did not start.
 std::optional<TimePoint> missedAt(const RunState& state)
 {
-    if (state.attention && state.attention->code != u"start-held") {
+    if (state.attention && state.attention->reason() != PauseReason::StartHeld) {
         return std::nullopt;
     }
     return state.schedule->dueAt + kStartGrace * (isStarting(state) ? 2 : 1);
@@ -97,7 +97,7 @@ void ScheduledStart::wait()
 void ScheduledStart::advance()
 {
     if (isMissed()) {
-        stop("start-missed", missedText());
+        stop(PauseReason::StartMissed, missedText());
     } else if (!m_state.attention && m_flow.now() >= scheduleWakeAt(m_state)) {
         m_flow.enterStage(Stage::Window);
         m_state.schedule->isAdmitting = true;
@@ -105,10 +105,10 @@ void ScheduledStart::advance()
     }
 }
 
-void ScheduledStart::stop(const char* code, const Text& what, std::optional<Error> error)
+void ScheduledStart::stop(PauseReason reason, const Text& what, std::optional<Error> error)
 {
     wait();
-    m_flow.pause(QLatin1String(code), what, std::move(error));
+    m_flow.pause(reason, what, std::move(error));
 }
 
 /// A colleague's backup, or a network that is just coming up, must not cost the night.
@@ -116,7 +116,7 @@ void ScheduledStart::retryOrStop(const Error& error)
 {
     if (error.kind != ErrorKind::Conflict && error.kind != ErrorKind::Transport
         && error.kind != ErrorKind::Timeout) {
-        stop("start-refused", error.message, error);
+        stop(PauseReason::StartRefused, error.message, error);
         return;
     }
     wait();
@@ -142,7 +142,7 @@ void ScheduledStart::judge(const std::vector<procedure::CheckResult>& checks)
     if (failed.empty()) {
         m_flow.takeLease(Stage::Between, false);
     } else {
-        stop("start-refused", Text::join(lines, "; "));
+        stop(PauseReason::StartRefused, Text::join(lines, "; "));
         if (std::ranges::all_of(failed, isOverridable, &procedure::CheckResult::id)) {
             m_flow.offerOverrides(failed);
         }
@@ -161,7 +161,7 @@ bool ScheduledStart::obey(const event::Commanded& commanded)
         return false;
     }
     if (command == RunCommand::Pause) {
-        stop("start-held", {});
+        stop(PauseReason::StartHeld, {});
     } else if (command == RunCommand::Cancel || command == RunCommand::CancelNow) {
         m_state.cause = missedAt(m_state) ? Text() : m_state.attention->title;
         // A request for the lease may be in flight.
@@ -189,10 +189,10 @@ Attention ScheduledStart::unattended() const
 {
     // Nothing is left to make use of the grace period.
     if (missedAt(m_state) && m_flow.now() >= m_state.schedule->dueAt) {
-        return attentionFor(m_flow.plan(), m_state, QStringLiteral("start-missed"), missedText());
+        return attentionFor(m_flow.plan(), m_state, PauseReason::StartMissed, missedText());
     }
     return m_state.attention.value_or(
-        attentionFor(m_flow.plan(), m_state, QStringLiteral("start-held"),
+        attentionFor(m_flow.plan(), m_state, PauseReason::StartHeld,
                      Text::tr("Quorate exited before the start at %1")
                          .arg(startTimeText(m_state.schedule->dueAt))));
 }

@@ -21,7 +21,7 @@ public:
 private:
     void wait();
     void advance();
-    void stop(const char* code, const Text& what, std::optional<Error> error = {});
+    void stop(PauseReason reason, const Text& what, std::optional<Error> error = {});
     void retryOrStop(const Error& error);
     void judge(const std::vector<procedure::CheckResult>& checks);
     bool obey(const event::Commanded& commanded);

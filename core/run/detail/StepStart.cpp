@@ -97,7 +97,7 @@ void refuseToLeave(Flow& flow, const Text& why, const std::vector<quorum::Proble
         flow.waitFor({QStringLiteral("settling"), why});
         return;
     }
-    pauseOnceSettled(flow, QStringLiteral("gate-refused"), why);
+    pauseOnceSettled(flow, PauseReason::GateRefused, why);
     for (const quorum::Problem& problem : problems) {
         procedure::CheckResult check;
         check.id = problem.id;
@@ -240,7 +240,7 @@ bool StepStart::fitsWindow()
     if (m_flow.now() + needed <= *end) {
         return true;
     }
-    m_flow.pause(QStringLiteral("window-closed"),
+    m_flow.pause(PauseReason::WindowClosed,
                  m_flow.now() >= *end
                      ? Text::tr("the window closed %1 ago").arg(toDurationText(m_flow.now() - *end))
                      : Text::tr("it needs about %1, but the time remaining is %2")
@@ -284,7 +284,7 @@ bool StepStart::pausesAtNoReturn()
     if (point - m_plan.steps.begin() > endOfWork(m_plan, m_state.current)) {
         return false;
     }
-    m_flow.pause(QStringLiteral("point-of-no-return"),
+    m_flow.pause(PauseReason::PointOfNoReturn,
                  point->span == procedure::Span::Outage
                      ? Text::tr("The outage has not begun")
                      : Text::tr("\"%1\" on %2 cannot be rolled back")
@@ -315,7 +315,7 @@ bool StepStart::isOutdated()
     if (isOnTarget(*m_flow.step().node) && !isAllDone) {
         return false;
     }
-    m_flow.pause(QStringLiteral("plan-outdated"),
+    m_flow.pause(PauseReason::PlanOutdated,
                  Text::tr("it is now running %1 instead of %2")
                      .arg(own->self.version.toString(), planned->second.toString()));
     return true;
@@ -347,7 +347,7 @@ bool StepStart::mayLeave(Text* sentence)
         return true;
     }
     if (m_flow.guards().oneAtATime && m_state.nodeOut && *m_state.nodeOut != leaving) {
-        m_flow.pause(QStringLiteral("gate-refused"),
+        m_flow.pause(PauseReason::GateRefused,
                      Text::tr("Cannot take %1 out of service while %2 is out of service")
                          .arg(leaving.value, m_state.nodeOut->value));
         return false;
@@ -422,7 +422,7 @@ bool StepStart::isStagedAsPlanned(const Observation& own)
                         QString::fromLatin1(wanted.sha256.toHex().left(16)));
     }
     if (!what.isEmpty()) {
-        m_flow.pause(QStringLiteral("package-changed"), what);
+        m_flow.pause(PauseReason::PackageChanged, what);
     }
     return what.isEmpty();
 }
@@ -472,7 +472,7 @@ void StepStart::prepareAct()
         return;
     }
     if (takesAway(m_flow.step()) && own != nullptr && isDrainUndone(*own)) {
-        m_flow.pause(QStringLiteral("drain-undone"), {});
+        m_flow.pause(PauseReason::DrainUndone, {});
         return;
     }
     // A spread has to begin on a standby node.
@@ -481,7 +481,7 @@ void StepStart::prepareAct()
     if (takesAway(m_flow.step()) && own != nullptr && own->self.leader
         && !announcesOnlyVoter(m_plan) && m_flow.guards().handover
         && (followsHandover(m_plan, m_state.current) || startsOnOwner)) {
-        pauseOnceSettled(m_flow, QStringLiteral("still-leader"), {});
+        pauseOnceSettled(m_flow, PauseReason::StillLeader, {});
         return;
     }
     if (effectsOf(m_flow.step()).installs && m_flow.step().kind == StepKind::Act && m_plan.package
@@ -494,7 +494,7 @@ void StepStart::prepareAct()
     }
     const std::optional<TimePoint>& expires = m_state.live.memory.leaseExpiresAt;
     if (m_state.lease == LeaseState::Lost) {
-        m_flow.pause(QStringLiteral("lease-lost"), {});
+        m_flow.pause(PauseReason::LeaseLost, {});
         return;
     }
     if (m_state.lease != LeaseState::Held || (expires && m_flow.now() >= *expires)) {

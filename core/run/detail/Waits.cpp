@@ -157,7 +157,7 @@ Wait polling()
     return {QStringLiteral("polling"), Text::tr("Not all nodes have been polled yet")};
 }
 
-void pauseOnceSettled(Flow& flow, const QString& code, const Text& what)
+void pauseOnceSettled(Flow& flow, PauseReason reason, const Text& what)
 {
     if (isHandingOver(flow.plan(), flow.state(), flow.now())) {
         flow.waitFor(
@@ -166,7 +166,7 @@ void pauseOnceSettled(Flow& flow, const QString& code, const Text& what)
     } else if (hasJustReturned(flow)) {
         flow.waitFor({QStringLiteral("settling"), what});
     } else {
-        flow.pause(code, what);
+        flow.pause(reason, what);
     }
 }
 
@@ -188,8 +188,7 @@ void Waits::pauseForVersion(const NodeRecord& record, bool hasRestarted)
                           : (hasRestarted ? Text::tr("it restarted on %1 instead of %2")
                                           : Text::tr("it is running %1 instead of %2"))
                                 .arg(found.toString(), targetOf(m_plan, record.id).toString());
-    m_flow.pause(QStringLiteral("wrong-version"),
-                 found.isNull() ? m_state.live.memory.missing : what);
+    m_flow.pause(PauseReason::WrongVersion, found.isNull() ? m_state.live.memory.missing : what);
     if (m_flow.step().span == procedure::Span::None && isAnswered(m_state, record.id)) {
         m_state.attention.reset();
         m_flow.finishStep(StepState::Failed, m_state.cause);
@@ -252,7 +251,7 @@ void Waits::judgeWaitBack()
             return;
         }
         if (back.failed && restarted) {
-            m_flow.pause(QStringLiteral("verification-failed"), m_state.live.memory.missing);
+            m_flow.pause(PauseReason::VerificationFailed, m_state.live.memory.missing);
             return;
         }
         const TimePoint observedAt = answered ? record->last->observedAt : m_flow.now();
@@ -333,7 +332,7 @@ void Waits::judgeWaitReady()
     reading.green = reading.missing.isEmpty();
     m_flow.waitFor(notBack(m_state, reading));
     if (reading.wrongVersion && m_flow.isRoundComplete()) {
-        m_flow.pause(QStringLiteral("wrong-version"), m_state.live.memory.missing);
+        m_flow.pause(PauseReason::WrongVersion, m_state.live.memory.missing);
         return;
     }
     quorum::BackCriteria criteria;

@@ -8,7 +8,7 @@ namespace quorate::run::detail {
 /// The wait for a complete round of polls.
 [[nodiscard]] Wait polling();
 /// Pauses the run, unless roles have just moved and the problem may pass by itself.
-void pauseOnceSettled(Flow& flow, const QString& code, const Text& what);
+void pauseOnceSettled(Flow& flow, PauseReason reason, const Text& what);
 
 /// Decides from a new snapshot whether a step's wait is over.
 class Waits {

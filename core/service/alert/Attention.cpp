@@ -364,13 +364,14 @@ Need runNeed(const run::RunSummary& run, const Text& title, const Text& text)
 
 Need stoppedRunNeed(const run::RunView& view, const run::Attention& stop)
 {
-    const QString& code = stop.code;
-    Need need = runNeed(view,
-                        code == u"interrupted"    ? Text::tr("Run interrupted: %1")
-                        : code == u"start-missed" ? Text::tr("Start missed: %1")
-                                                  : Text::tr("Run needs attention: %1"),
-                        run::stopCauseOf(view).text());
-    if (code == u"paused") { // the operator has asked for it
+    const run::PauseReason reason = stop.reason();
+    Need need =
+        runNeed(view,
+                reason == run::PauseReason::Interrupted   ? Text::tr("Run interrupted: %1")
+                : reason == run::PauseReason::StartMissed ? Text::tr("Start missed: %1")
+                                                          : Text::tr("Run needs attention: %1"),
+                run::stopCauseOf(view).text());
+    if (reason == run::PauseReason::Paused) { // the operator has asked for it
         need.title = Text::tr("Run paused: %1").arg(run::shortTitle(view.title));
         need.severity = Severity::Info;
     }
@@ -379,7 +380,7 @@ Need stoppedRunNeed(const run::RunView& view, const run::Attention& stop)
         need.title = Text::join({unservedText(stop), need.title}, ". ");
         need.severity = stop.unserved->isCurrent ? Severity::Error : Severity::Warning;
     }
-    if (code != u"start-held") {
+    if (reason != run::PauseReason::StartHeld) {
         need.since = std::max(waitsSince(view), view.scheduledFor);
     }
     return need;

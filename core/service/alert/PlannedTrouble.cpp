@@ -94,7 +94,8 @@ bool isPlannedTrouble(const ClusterService& service, const RunService& runs, Tim
     const auto active = runs.activeRun(status->identity.id);
     const RunViewPtr view = active ? runs.view(*active) : nullptr;
     const bool isWorking =
-        view != nullptr && (!view->attention || view->attention->code == u"manual");
+        view != nullptr
+        && (!view->attention || view->attention->reason() == run::PauseReason::Manual);
     const OtherRunPtr other = otherRunUnderWay(*status);
     const bool isOutByOther = other && !other->nodesOut().empty();
     const NodeId only = quorum::onlyVoter(*status->snapshot, status->assessment).value_or(NodeId{});

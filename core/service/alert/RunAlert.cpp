@@ -22,7 +22,7 @@ std::optional<Need> runAlert(const run::RunView* before, const run::RunView& now
         const bool isKnown =
             before != nullptr
             && (before->phase == run::RunPhase::Resuming
-                    ? !now.attention->code.startsWith(u"lease-") // else it is the former stop
+                    ? !now.attention->traits().isOfLease // else it is the former stop
                     : before->attention && before->attention->code == now.attention->code
                           && before->stepNumber == now.stepNumber);
         return isKnown ? std::nullopt : std::optional(stoppedRunNeed(now, *now.attention));

@@ -8,8 +8,8 @@ namespace {
 
 Text doneText(run::RunCommand command, const std::optional<run::Attention>& answered)
 {
-    if (command == run::RunCommand::SkipStep && answered
-        && answered->code == QLatin1String("window-closed")) {
+    if (command == run::RunCommand::SkipStep
+        && run::reasonOf(answered) == run::PauseReason::WindowClosed) {
         return Text::tr("continued outside the maintenance window");
     }
     switch (command) {

@@ -55,7 +55,7 @@ void logGate(const procedure::Plan& plan, const run::RunState& before, const run
         qCInfo(log::gate).noquote() << QStringLiteral("%1: no. %2 is the leader and goes last.")
                                            .arg(after.id.value, after.postponed.back().value);
     } else if (after.attention && after.attention != before.attention
-               && after.attention->code == QLatin1String("gate-refused")) {
+               && after.attention->reason() == run::PauseReason::GateRefused) {
         logVerdict(after, step, quorum::Verdict::No, after.attention->title);
     } else if (takesAway && after.steps[current].attempts > before.steps[current].attempts) {
         logVerdict(after, step, quorum::Verdict::Yes,

@@ -189,10 +189,10 @@ void RunServiceImpl::onRunnerChanged(const RunId& id)
     const bool endedBefore = before && run::isEnded(before->phase);
     entry->view =
         shownView(entry->row, std::make_shared<const run::RunView>(driven->second.runner->view()));
-    if (const auto& why = entry->view->attention; before && before->phase != run::RunPhase::Paused
-                                                  && entry->view->phase == run::RunPhase::Paused
-                                                  && why
-                                                  && why->code != QLatin1String("journal-failed")) {
+    if (const auto& why = entry->view->attention;
+        before && before->phase != run::RunPhase::Paused
+        && entry->view->phase == run::RunPhase::Paused && why
+        && why->reason() != run::PauseReason::JournalFailed) {
         // The cause must be easy to find after the run has ended; the journal has it anyway.
         static_cast<void>(m_context.store.log().addActivity(
             m_context.actor(), entry->row.cluster, QStringLiteral("run"),

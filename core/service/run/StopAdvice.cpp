@@ -8,27 +8,29 @@ namespace quorate::service {
 namespace {
 
 /// Never one that overrules a failure or a check.
-std::optional<run::RunCommand> commandToGoOn(const run::RunView& view, const QString& code)
+std::optional<run::RunCommand> commandToGoOn(const run::RunView& view, run::PauseReason reason)
 {
     using enum run::RunCommand;
     for (const run::CommandOffer& offer : view.offers) {
         if (offer.command == Resume || offer.command == RetryStep
-            || (offer.command == ConfirmDone && (offer.asks || code == u"manual"))) {
+            || (offer.command == ConfirmDone
+                && (offer.asks || reason == run::PauseReason::Manual))) {
             return offer.command;
         }
     }
     return std::nullopt;
 }
 
-bool suspectsNewVersion(const run::RunView& view, const run::StopCause& cause, const QString& code)
+bool suspectsNewVersion(const run::RunView& view, const run::StopCause& cause,
+                        run::PauseReason reason)
 {
     using enum run::StepPhase;
     const run::StepView* step = run::currentStep(view);
     if (step == nullptr || !view.rollsBack.isEmpty() || cause.isOfHost) {
         return false;
     }
-    return code == u"verification-failed"
-           || (code == u"operation-failed"
+    return reason == run::PauseReason::VerificationFailed
+           || (reason == run::PauseReason::OperationFailed
                && (cause.isOfService || step->phase == Install || step->phase == Restart
                    || step->phase == Verify));
 }
@@ -41,12 +43,12 @@ StopAdvice adviceOnStop(const run::RunView& view, const run::StopCause& cause, b
     if (!view.attention) {
         return {};
     }
-    const QString& code = view.attention->code;
-    const auto command = commandToGoOn(view, code);
-    if (canRollBack && suspectsNewVersion(view, cause, code)) {
+    const run::PauseReason reason = view.attention->reason();
+    const auto command = commandToGoOn(view, reason);
+    if (canRollBack && suspectsNewVersion(view, cause, reason)) {
         return {RollBack, command, Text::tr("Roll back, unless you have fixed the cause.")};
     }
-    if (code == u"wrong-version" && !view.isEnding) {
+    if (reason == run::PauseReason::WrongVersion && !view.isEnding) {
         return {PlanAgain, command, view.attention->next};
     }
     return {command ? Command : None, command, view.attention->next};

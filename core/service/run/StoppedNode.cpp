@@ -7,12 +7,12 @@ namespace quorate::service {
 
 Text stoppedNodeText(const run::RunView& view, const ClusterSnapshot& cluster)
 {
-    const QString code = view.attention ? view.attention->code : QString();
-    if (code == u"not-whole" || code == u"service-interrupted") {
+    const std::optional<run::PauseReason> reason = run::reasonOf(view.attention);
+    if (reason == run::PauseReason::NotWhole || reason == run::PauseReason::ServiceInterrupted) {
         return {};
     }
     const run::StepView* step = run::currentStep(view);
-    if (step != nullptr && code == u"gate-refused") {
+    if (step != nullptr && reason == run::PauseReason::GateRefused) {
         const bool areReady = std::ranges::all_of(cluster.nodes, [step](const NodeRecord& other) {
             return other.id == step->node
                    || (other.isReachable() && other.last->self.state == NodeState::Ready);
@@ -22,7 +22,7 @@ Text stoppedNodeText(const run::RunView& view, const ClusterSnapshot& cluster)
                    : Text();
     }
     const bool hasStopped =
-        view.attention && (view.attention->isFailure() || code == u"node-silent");
+        view.attention && (view.attention->isFailure() || reason == run::PauseReason::NodeSilent);
     const NodeRecord* node =
         hasStopped && step != nullptr && step->node ? cluster.node(*step->node) : nullptr;
     if (node == nullptr || !node->attemptedAt) {

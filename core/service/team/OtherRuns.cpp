@@ -101,7 +101,9 @@ NodeId OtherRun::ourName(const NodeId& theirs) const
 std::vector<NodeId> OtherRun::nodesOut() const
 {
     std::vector<NodeId> nodes;
-    if (state == State::Running || (state == State::Stopped && record.stopCode == u"manual")) {
+    if (state == State::Running
+        || (state == State::Stopped
+            && run::pauseReasonOf(record.stopCode) == run::PauseReason::Manual)) {
         std::ranges::transform(record.nodesOut, std::back_inserter(nodes),
                                [this](const NodeId& node) { return ourName(node); });
     }

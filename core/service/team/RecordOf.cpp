@@ -12,10 +12,10 @@ namespace {
 /// The operator's own message may quote anything that a host has said, so this one is built anew.
 Text publicCause(const procedure::Plan& plan, const run::RunState& state, const run::Attention& why)
 {
-    if (why.code == u"manual") {
+    if (why.reason() == run::PauseReason::Manual) {
         return Text::tr("Waiting for an operator to mark the step as done");
     }
-    if (why.code == u"gate-refused") {
+    if (why.reason() == run::PauseReason::GateRefused) {
         return Text::tr("The quorum check does not allow the next node to go offline");
     }
     TextList details;
@@ -35,7 +35,8 @@ Text publicCause(const procedure::Plan& plan, const run::RunState& state, const 
     } else if (error.code != why.code && error.httpStatus == 0) {
         details.append(error.code);
     }
-    return run::attentionFor(run::planOf(plan, state), state, why.code, Text::join(details, "; "))
+    return run::attentionFor(run::planOf(plan, state), state, why.reason(),
+                             Text::join(details, "; "))
         .title;
 }
 

@@ -9,6 +9,7 @@ quorate_test(NAME run_unit IN engine_tests LABEL unit
     LeftOutTest.cpp
     MachineGateTest.cpp
     MachineTest.cpp
+    PauseReasonTest.cpp
     PhasesTest.cpp
     RecordTest.cpp
     ReplayTest.cpp

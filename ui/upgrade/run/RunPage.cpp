@@ -33,7 +33,8 @@ bool isAnotherRunActive(const UiContext& context, const run::RunView& view)
 /// The retry of a step that is known to have failed, which needs no second question.
 bool isPlainRetry(const run::RunView& view, const run::CommandOffer& offer)
 {
-    return offer.command == run::RunCommand::RetryStep && stoppedBecause(view, "operation-failed");
+    return offer.command == run::RunCommand::RetryStep
+           && stoppedBecause(view, run::PauseReason::OperationFailed);
 }
 
 } // namespace
@@ -309,7 +310,7 @@ void RunPage::offer(const run::CommandOffer& chosen)
         return;
     }
     // Outside a guided step, "done" overrules a failure or a doubt.
-    const bool isGuided = view->attention && view->attention->code == QLatin1String("manual");
+    const bool isGuided = run::reasonOf(view->attention) == run::PauseReason::Manual;
     const bool harmless = chosen.command == run::RunCommand::Pause
                           || chosen.command == run::RunCommand::Resume
                           || isPlainRetry(*view, chosen)

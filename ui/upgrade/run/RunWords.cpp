@@ -59,15 +59,16 @@ QString timeLeftText(const run::RunView& view, TimePoint now)
 
 } // namespace
 
-bool stoppedBecause(const run::RunView& view, const char* code)
+bool stoppedBecause(const run::RunView& view, run::PauseReason reason)
 {
-    return view.attention && view.attention->code == QLatin1String(code);
+    return run::reasonOf(view.attention) == reason;
 }
 
 Text refusedCheckText(const run::RunView& view)
 {
-    return stoppedBecause(view, "gate-refused") ? Text::tr("The latest quorum check failed")
-                                                : Text();
+    return stoppedBecause(view, run::PauseReason::GateRefused)
+               ? Text::tr("The latest quorum check failed")
+               : Text();
 }
 
 bool canEndAndPlan(const run::RunView& view)
@@ -130,7 +131,8 @@ ProblemCard::Content stopCard(const run::RunView& view, run::StopCause cause, co
     if (const Text refused = refusedCheckText(view); !refused.isEmpty()) {
         cause = {.title = refused, .detail = attention.title};
     }
-    const bool isGuided = stoppedBecause(view, "manual"); // GuidedStep shows the instructions
+    const bool isGuided =
+        stoppedBecause(view, run::PauseReason::Manual); // GuidedStep shows the instructions
     TextList state{unharmedText(attention)};
     if (status != nullptr && !isGuided) {
         state = {attention.unserved ? Text() : service::serviceText(*status),
@@ -139,7 +141,7 @@ ProblemCard::Content stopCard(const run::RunView& view, run::StopCause cause, co
         cause.error = cause.error.isEmpty() ? service::ownErrorOfNode(view, *status) : cause.error;
     }
     cause.title = Text::join({unservedText(attention), cause.title}, ". ");
-    if (stoppedBecause(view, "paused") && !attention.unserved) {
+    if (stoppedBecause(view, run::PauseReason::Paused) && !attention.unserved) {
         state.prepend(cause.detail.capitalized());
         return {Glyph::Pause, Tone::Accent,        cause.title.translated(),
                 {},           advice.translated(), Text::sentences(state).translated()};

@@ -10,7 +10,7 @@ namespace quorate::ui {
 
 // The content of the run page, computed without widgets.
 
-[[nodiscard]] bool stoppedBecause(const run::RunView& view, const char* code);
+[[nodiscard]] bool stoppedBecause(const run::RunView& view, run::PauseReason reason);
 [[nodiscard]] bool canEndAndPlan(const run::RunView& view);
 /// Says that a refusal is that of the latest quorum check; empty for any other stop.
 [[nodiscard]] Text refusedCheckText(const run::RunView& view);
