@@ -76,6 +76,7 @@ QJsonObject turnCheckpoint(const Turn& turn)
                          {"accepted", turn.operation.has_value()},
                          {"nodeOut", turn.nodeOut.value_or(NodeId{}).value},
                          {"installed", turn.installedInHold},
+                         {"interrupted", turn.attention && !turn.attention->traits().recurs},
                          {"bootBefore", turn.bootIdBeforeReboot}});
 }
 
@@ -366,6 +367,7 @@ private:
     {
         std::swap<Turn>(m_state, m_state.batch.others.emplace_back());
         readTurnOfBatch(in);
+        readStop(in);
         std::swap<Turn>(m_state, m_state.batch.others.back());
     }
 
@@ -406,9 +408,16 @@ private:
         m_state.phase = m_state.returnTo =
             m_in.booleanOr("cancelling", false) ? RunPhase::Cancelling : RunPhase::Running;
         for (Turn& other : m_state.batch.others) {
-            other.phase = other.returnTo = m_state.phase;
+            other.returnTo = m_state.returnTo;
+            other.phase = other.attention ? RunPhase::Paused : other.returnTo;
         }
-        if (m_in.booleanOr("interrupted", false) && require(m_state.current >= 0, "interrupted")
+        readStop(m_in);
+    }
+
+    /// The only stop that the new coordinator would not arrive at by itself.
+    void readStop(JsonReader& in)
+    {
+        if (in.booleanOr("interrupted", false) && require(m_state.current >= 0, "interrupted")
             && !m_in.error()) {
             m_state.phase = RunPhase::Paused;
             m_state.attention = attentionFor(plan(), m_state, PauseReason::ServiceInterrupted, {});
@@ -459,7 +468,6 @@ QJsonObject checkpointOf(const procedure::Plan& plan, const RunState& state)
          {"overrides", arrayFrom(state.watch.overrides, &OverrideView::check)},
          {"pastNoReturn", state.watch.isPastNoReturn},
          {"interruption", qint64(state.watch.interruption.count())},
-         {"interrupted", state.attention && !state.attention->traits().recurs},
          {"failed", state.problem},
          {"cancelling",
           state.phase == RunPhase::Cancelling || state.returnTo == RunPhase::Cancelling}});

@@ -25,7 +25,9 @@ enum class EngineVersion {
     /// Records parallel jobs when they start, and never records a started action as skipped.
     /// Works on the nodes of a batch at once, and starts parallel jobs in an outage too.
     ChecksEarly = 5,
-    Current = ChecksEarly
+    /// In a batch, a command for one stop does not dismiss another that would not recur.
+    KeepsStops = 6,
+    Current = KeepsStops
 };
 
 /// What a run that takes over begins with.

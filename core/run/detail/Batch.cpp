@@ -138,7 +138,9 @@ std::optional<RunCommand> commandToFollow(const RunState& state, RunCommand give
         return given == RunCommand::RetryStep && own.reason == stop ? std::optional(given)
                                                                     : std::nullopt;
     }
-    if (own.offers == PauseOffers::PassNoReturn && own.reason != stop) {
+    const bool needsConsent = own.offers == PauseOffers::PassNoReturn
+                              || (!own.recurs && state.engine >= EngineVersion::KeepsStops);
+    if (needsConsent && own.reason != stop) {
         return std::nullopt;
     }
     return RunCommand::Resume;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The turns of a batch: which one takes an event, which one is shown, and what a command covers.
+#include "core/run/Checkpoint.h"
 #include "core/run/Queries.h"
 #include "tests/support/Test.h"
 #include "tests/unit/run/RunPlans.h"
@@ -101,6 +102,74 @@ TEST_F(BatchTurns, ARunThatIsCancelledWhileItResumesFirstTakesTheLeaseAndPolls)
     grantLease();
     look();
     EXPECT_EQ(viewOf(plan, state, now).phase, RunPhase::Cancelling);
+}
+
+/// The first node fails its checks, and an interruption of the service stops the second.
+class InterruptedBatch : public BatchTurns {
+protected:
+    void stopTwice()
+    {
+        plan.interruptionMax = Seconds(5);
+        reachBatch();
+        for (int times = 0; times < 12 && !isBeingChecked(second); ++times) {
+            look();
+        }
+        wait(Seconds(6));
+        feed(event::Sampled{{u"Reads"_s, {{now - Seconds(6), now, false, {}}}}});
+        procedure::CheckResult failed;
+        failed.id = u"disk"_s;
+        failed.severity = Severity::Error;
+        failed.outcome = procedure::CheckOutcome::Failed;
+        answerChecks(first, {.checks = {failed}});
+        goOn();
+        ASSERT_EQ(attention(), u"preflight-failed");
+        ASSERT_EQ(turnOfNode(state, second).attention.value_or(Attention()).code,
+                  u"service-interrupted");
+    }
+    void expectWaitAtInterruption()
+    {
+        goOn();
+        EXPECT_EQ(attention(), u"service-interrupted");
+        EXPECT_TRUE(installing().empty());
+        EXPECT_TRUE(give(RunCommand::Resume));
+        goOn();
+        EXPECT_EQ(installing(), (std::vector{first, second}));
+    }
+};
+
+TEST_F(InterruptedBatch, ResumingAnotherStopDoesNotDismissTheInterruption)
+{
+    stopTwice();
+    ASSERT_TRUE(give(RunCommand::Resume));
+    expectWaitAtInterruption();
+}
+
+TEST_F(InterruptedBatch, NorDoesOverridingACheck)
+{
+    stopTwice();
+    ASSERT_TRUE(feed(event::Commanded{RunCommand::Override, u"ops"_s, u"disk"_s}).accepted);
+    expectWaitAtInterruption();
+}
+
+TEST_F(InterruptedBatch, NorDoesATakeOver)
+{
+    stopTwice();
+    started.run = RunId{u"r2"_s};
+    started.inherited = {.lineage = {.origin = state.id, .epoch = 2},
+                         .checkpoint = checkpointOf(plan, state)};
+    state = initialState(plan, started.run);
+    ASSERT_TRUE(feed(started).accepted);
+    grantLease();
+    expectWaitAtInterruption();
+}
+
+TEST_F(InterruptedBatch, ARunOfAnEarlierEngineReplaysAsItRan)
+{
+    started.engine = EngineVersion::ChecksEarly;
+    stopTwice();
+    ASSERT_TRUE(give(RunCommand::Resume));
+    goOn();
+    EXPECT_EQ(installing(), (std::vector{first, second}));
 }
 
 } // namespace
