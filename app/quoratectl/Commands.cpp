@@ -63,8 +63,7 @@ Handler inSession(std::function<void(Session&)> start)
         announceRuns(session);
         QTimer::singleShot(0, &session, [&session, &start] {
             session.services().setPrompter(
-                [&session,
-                 ask = terminalPrompter(session.arguments(), &session)](const Prompt& prompt) {
+                [&session, ask = terminalPrompter(session)](const Prompt& prompt) {
                     if (isTerminal()) {
                         session.progress().show({}); // it would overwrite the answer
                     }

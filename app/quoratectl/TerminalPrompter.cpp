@@ -3,9 +3,11 @@
 
 #include "app/quoratectl/Output.h"
 #include "app/quoratectl/Session.h"
+#include "app/quoratectl/Signals.h"
 #include "core/os/Os.h"
 
 #include <QRegularExpression>
+#include <QTimer>
 
 namespace quorate::ctl {
 namespace {
@@ -49,20 +51,57 @@ Result<Typed> answerIn(QByteArray line, const Prompt& prompt)
     return std::make_shared<const Secret>(std::move(line));
 }
 
-Async<Typed> askOnTerminal(const Prompt& prompt, QObject* owner, bool isInputUsedUp = false)
+/// Nullopt if there is no terminal. A signal ends the wait, and restores the terminal.
+std::optional<Async<Typed>> readAnswer(const Prompt& prompt, Session& session)
 {
-    const auto out = std::make_shared<Resolver<Typed>>();
+    const Resolver<Typed> out;
+    auto* wait = new Signals(&session);
+    const auto finish = [out, wait](const Result<Typed>& answer) {
+        wait->disconnect(wait);
+        wait->deleteLater();
+        out.resolve(answer);
+    };
+    QObject::connect(wait, &Signals::interrupted, wait, [&session, wait, finish, prompt] {
+        const Result<Typed> none = answerIn({}, prompt);
+        if (wait->isAlone()) {
+            session.endWith(none.error());
+        }
+        Signals::reportDroppedPrompt();
+        finish(none);
+    });
+    const auto take = [wait, finish, prompt](QByteArray line) {
+        const bool isCutShort =
+            !line.endsWith('\n'); // by Ctrl-C, or because the terminal is closed
+        const Result<Typed> answer = answerIn(std::move(line), prompt);
+        if (isCutShort && !wait->isAlone()) {
+            Signals::interrupt();
+        } else {
+            finish(answer);
+        }
+    };
     const auto echo = prompt.kind == Prompt::Kind::Confirmation ? os::Echo::On : os::Echo::Off;
-    if (os::readTerminalLine(echo, owner, [out, prompt](QByteArray line) {
-            out->resolve(answerIn(std::move(line), prompt));
-        })) {
+    if (!os::readTerminalLine(echo, wait, take)) {
+        delete wait;
+        return std::nullopt;
+    }
+    return out.future();
+}
+
+Async<Typed> askOnTerminal(const Prompt& prompt, Session& session, bool isInputUsedUp = false)
+{
+    if (Signals::hasCaught()) {
+        // Queued, because the work that asks is still on the stack.
+        QTimer::singleShot(0, &session, &Signals::reportDroppedPrompt);
+        return ready<Typed>(answerIn({}, prompt));
+    }
+    if (const auto answer = readAnswer(prompt, session)) {
         if (!prompt.host.isEmpty()) {
             printError((prompt.isRetry ? Text::tr("Authentication failed. Signing in to %1:")
                                        : Text::tr("Signing in to %1:"))
                            .arg(prompt.host));
         }
         printErrorLines(prompt.text);
-        return out->future();
+        return *answer;
     }
     if (isInputUsedUp) {
         return ready<Typed>(fail(notAnswered(
@@ -78,13 +117,14 @@ Async<Typed> askOnTerminal(const Prompt& prompt, QObject* owner, bool isInputUse
 
 } // namespace
 
-Prompter terminalPrompter(const Arguments& arguments, QObject* owner)
+Prompter terminalPrompter(Session& session)
 {
     const auto given = std::make_shared<std::optional<Result<std::shared_ptr<Secret>>>>();
-    return [arguments, owner, given](const Prompt& prompt) {
+    return [&session, given](const Prompt& prompt) {
+        const Arguments& arguments = session.arguments();
         if (prompt.kind != Prompt::Kind::Password || prompt.host.isEmpty()
             || !arguments.has("--password-stdin")) {
-            return askOnTerminal(prompt, owner);
+            return askOnTerminal(prompt, session);
         }
         if (prompt.isRetry && *given && **given) {
             return ready<Typed>(
@@ -95,7 +135,7 @@ Prompter terminalPrompter(const Arguments& arguments, QObject* owner)
         }
         // The only line may have been the password for --user.
         return **given ? ready<Typed>(Typed((*given)->value()))
-                       : askOnTerminal(prompt, owner, /*isInputUsedUp=*/true);
+                       : askOnTerminal(prompt, session, /*isInputUsedUp=*/true);
     };
 }
 

@@ -107,14 +107,10 @@ case_downgrade() {
   await_guided 'Set up the appliance again'
   note "the operator leaves the run, connects again and confirms"
   kill -TERM "$driver"
-  await "the first interrupt" grep -q 'Ctrl-C again' driver.log
-  kill -TERM "$driver"
   exits 1 ctl_wait
   stand_in 1 "$(jq -Rc '{password: .}' lab/password)" >/dev/null
   connect_managers --accept-certificate "$(served_fingerprint 1)"
-  exits 1 ctl run confirm # the interrupt has asked for a pause
-  expect_phase paused
-  ctl run resume
+  ctl run confirm
   expect_history backup:1 backup-key:1 install:1 install:1
   expect_version $v10
 }

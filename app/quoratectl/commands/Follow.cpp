@@ -113,7 +113,9 @@ public:
             }
         });
         connect(&runs, &service::RunService::runsChanged, this, [this] { show(); });
-        connect(new Signals(this), &Signals::interrupted, this, [this] { onInterrupt(); });
+        const auto* interrupts = new Signals(this);
+        connect(interrupts, &Signals::interrupted, this, [this] { onInterrupt(); });
+        connect(interrupts, &Signals::promptDropped, this, [this] { letGo(); });
         show();
     }
 
@@ -148,6 +150,7 @@ private:
             finish(*view, run::toString(view->phase), wanted ? kDone : kRefused);
         } else if (view->phase != run::RunPhase::Paused) {
             m_underWay = true;
+            carryOutInterrupt(*view);
         } else if (m_underWay && !m_session.arguments().has("--now")) {
             finish(*view, QStringLiteral("paused"), kRefused);
         }
@@ -197,7 +200,7 @@ private:
     void finish(const run::RunView& view, const QString& result, int code)
     {
         m_done = true;
-        leave([this, view, result, code] {
+        afterRelease(m_session.services().runs().leave(m_id), [this, view, result, code] {
             if (m_sequel && code == kDone && !m_interrupted) {
                 deleteLater();
                 m_sequel();
@@ -226,14 +229,14 @@ private:
     }
 
     /// Nothing drives the run after we exit, so first release what it holds on the cluster.
-    void leave(const std::function<void()>& then)
+    void afterRelease(const Async<bool>& release, const std::function<void()>& then)
     {
         const auto once = [this, then] {
             if (!std::exchange(m_left, true)) {
                 then();
             }
         };
-        deliver(m_session.services().runs().leave(m_id), this,
+        deliver(release, this,
                 [once](const Result<bool>&) { once(); }); // on failure, the lease expires
         QTimer::singleShot(kLeaveLimit, this, once);
     }
@@ -289,25 +292,67 @@ private:
         endAfterRun(m_session, view, code);
     }
 
-    void onInterrupt()
+    void sayInterrupted()
     {
-        const service::RunViewPtr view = m_session.services().runs().view(m_id);
-        if (m_interrupted || !view) {
+        const service::RunService& runs = m_session.services().runs();
+        m_session.progress().show({});
+        if (runs.isDrivenHere(m_id)) {
             printError(Text::tr("Run %1 was interrupted. To resume: quoratectl run resume %1")
                            .arg(m_id.value));
-            if (json() && view) {
-                QJsonObject line = summaryOf(*view);
-                line[QStringLiteral("run")] = m_id.value;
-                line[QStringLiteral("result")] = QStringLiteral("interrupted");
-                printJson(line);
-            }
-            m_done = true;
-            // A run that waits at a guided step can release its lease.
-            view && !guidanceOf(*view).isEmpty() ? leave([this] { m_session.end(kRefused); })
-                                                 : m_session.end(kRefused);
+        }
+        if (const service::RunViewPtr view = runs.view(m_id); json() && view) {
+            QJsonObject line = summaryOf(*view);
+            line[QStringLiteral("run")] = m_id.value;
+            line[QStringLiteral("result")] = QStringLiteral("interrupted");
+            printJson(line);
+        }
+    }
+
+    /// The run cannot go on without a person, and that person has left.
+    void letGo()
+    {
+        if (std::exchange(m_done, true)) {
             return;
         }
-        m_interrupted = true;
+        m_isLettingGo = true;
+        sayInterrupted();
+        afterRelease(m_session.services().runs().interrupt(m_id),
+                     [this] { endAfterAlerts(m_session, kRefused); });
+    }
+
+    /// A run may reach a manual step before it has paused, and cannot pause while it resumes.
+    void carryOutInterrupt(const run::RunView& view)
+    {
+        if (m_interrupted && view.attention) {
+            letGo();
+        } else if (view.phase == run::RunPhase::Running && std::exchange(m_owesPause, false)) {
+            QTimer::singleShot(0, this, [this] { requestPause(); });
+        }
+    }
+
+    void onInterrupt()
+    {
+        if (m_isLettingGo) {
+            if (m_left) { // a repeated signal must not cut the release of the lease short
+                m_session.end(kRefused);
+            }
+            return;
+        }
+        const service::RunViewPtr view = m_session.services().runs().view(m_id);
+        if (std::exchange(m_interrupted, true) || !view) {
+            m_done = true;
+            sayInterrupted();
+            m_session.end(kRefused);
+        } else if (view->attention) {
+            letGo();
+        } else {
+            m_owesPause = view->phase == run::RunPhase::Resuming;
+            requestPause();
+        }
+    }
+
+    void requestPause()
+    {
         auto asked = m_session.services().runs().command(m_id, run::RunCommand::Pause);
         if (m_done) { // a scheduled run is put on hold at once
             return;
@@ -330,6 +375,8 @@ private:
     bool m_hasBegun = false;
     bool m_cancels = false;
     bool m_interrupted = false;
+    bool m_owesPause = false;
+    bool m_isLettingGo = false;
     bool m_done = false;
     bool m_left = false;
 };

@@ -13,7 +13,8 @@ enum class From { Start, Command }; ///< right after a command, the run may stil
 using Sequel = std::function<void()>;
 
 /// Shows a run's progress until it ends or waits for the user, then ends the session. Ctrl-C
-/// requests a pause; a second Ctrl-C exits (the run can be resumed).
+/// requests a pause; a second Ctrl-C exits (the run can be resumed). After the first, the run waits
+/// for no person: at a manual step or a prompt, the lease is released and the session ends.
 void followRun(Session& session, const RunId& id, From from, Sequel sequel = {});
 /// For a run driven by another program: waits until that program picks up the answer to the current
 /// manual step of `asked`, then ends the session.

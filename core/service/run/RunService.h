@@ -86,6 +86,9 @@ public:
     /// can resume it. For an ended run, resolves once it holds nothing on the cluster. Precondition
     /// "not-waiting" if the run is busy or not driven by this process.
     [[nodiscard]] virtual Async<bool> leave(RunId id) = 0;
+    /// Stops driving the run wherever it is, then leaves it. An action that was sent goes on, and
+    /// is found again when the run is resumed.
+    [[nodiscard]] virtual Async<bool> interrupt(RunId id) = 0;
     [[nodiscard]] virtual bool isDrivenHere(const RunId& /*id*/) const { return true; }
     /// Whether the run has begun and not ended, and its hosts keep a record of it.
     [[nodiscard]] virtual bool canHandOver(const RunId& /*id*/) const { return false; }

@@ -450,6 +450,15 @@ Async<bool> RunServiceImpl::leave(RunId id)
     return out.future();
 }
 
+Async<bool> RunServiceImpl::interrupt(RunId id)
+{
+    if (const auto driven = m_driven.find(id);
+        driven != m_driven.end() && !driven->second.leaving) {
+        driven->second.runner->interrupt();
+    }
+    return leave(id);
+}
+
 bool RunServiceImpl::canHandOver(const RunId& id) const
 {
     const RunViewPtr shown = view(id);

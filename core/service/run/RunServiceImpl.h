@@ -52,6 +52,7 @@ public:
     }
     [[nodiscard]] Result<bool> withdraw(const RunId& id) override;
     [[nodiscard]] Async<bool> leave(RunId id) override;
+    [[nodiscard]] Async<bool> interrupt(RunId id) override;
     [[nodiscard]] bool isDrivenHere(const RunId& id) const override
     {
         return m_driven.contains(id);

@@ -240,6 +240,12 @@ void Runner::saveSamples()
     recordLastSamples(m_clock.now());
 }
 
+void Runner::interrupt()
+{
+    saveSamples();
+    feed(run::event::Interrupted{});
+}
+
 Async<bool> Runner::giveLeaseBack()
 {
     saveSamples();

@@ -71,6 +71,8 @@ public:
     {
         return feed(run::event::LeaseAnswered{true, fail(takenOver)});
     }
+    /// Sends nothing further until the run is resumed.
+    void interrupt();
     /// Releases the lease without ending the run, so that the driver can detach while the run waits
     /// for a person. No events may be fed afterwards.
     [[nodiscard]] Async<bool> giveLeaseBack();

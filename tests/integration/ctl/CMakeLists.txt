@@ -17,6 +17,7 @@ quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 
     ReplicationTest.cpp
     RunTest.cpp
     SameNameTest.cpp
+    SignalTest.cpp
     StatusTest.cpp
     TasksTest.cpp
     UndoneWorkTest.cpp
