@@ -23,31 +23,16 @@ bool isAllowed(const CommandSpec& command, const QString& option)
     return std::ranges::any_of(commonOptions(), same) || std::ranges::any_of(command.options, same);
 }
 
-/// The command's words, and the name that the help shows instead.
-constexpr std::pair<const char*, const char*> kAliases[] = {
-    {"system try", "system test"},
-    {"product parity", "product compare"},
-    {"backup take", "backup create"},
-    {"replication set-up", "replication setup"},
-    {"replication take-apart", "replication disable"},
-    {"meter keep", "meter retention"},
-    {"cert judge", "cert verify"},
-    {"cert board", "cert list"},
-    {"cert apply", "cert replace"},
-    {"cert restore", "cert rollback"}};
-
-/// The longest command whose words the line begins with. An alias has as many words as its command.
+/// The longest command whose words the line begins with.
 const CommandSpec* match(const QStringList& words)
 {
     const CommandSpec* best = nullptr;
     qsizetype bestLength = 0;
     for (const CommandSpec& command : commands()) {
-        for (const QString& name : {QString::fromLatin1(command.words), preferredName(command)}) {
-            const QStringList own = name.split(QLatin1Char(' '));
-            if (own.size() > bestLength && words.mid(0, own.size()) == own) {
-                best = &command;
-                bestLength = own.size();
-            }
+        const QStringList own = QString::fromLatin1(command.words).split(QLatin1Char(' '));
+        if (own.size() > bestLength && words.mid(0, own.size()) == own) {
+            best = &command;
+            bestLength = own.size();
         }
     }
     return best;
@@ -59,8 +44,8 @@ Error unknownCommand(const QStringList& words)
     constexpr qsizetype kTyposMax = 2; // two swapped letters count twice
     QStringList names;
     QStringList ofGroup;
-    for (const CommandSpec& command : listedCommands()) {
-        const QString name = preferredName(command);
+    for (const CommandSpec& command : commands()) {
+        const QString name = QString::fromLatin1(command.words);
         const QString group = name.section(u' ', 0, 0);
         names.prepend(name);
         if (group == words.first()) {
@@ -173,14 +158,6 @@ Result<QStringList> splitOptions(const QStringList& words, platform::Given& give
 }
 
 } // namespace
-
-QString preferredName(const CommandSpec& command)
-{
-    const auto* found = std::ranges::find_if(kAliases, [&command](const auto& alias) {
-        return qstrcmp(alias.first, command.words) == 0;
-    });
-    return QString::fromLatin1(found == std::end(kAliases) ? command.words : found->second);
-}
 
 Error usage(const Text& message, const Text& cure)
 {
@@ -318,8 +295,8 @@ Result<Arguments> Arguments::parse(const QStringList& words)
         plain.mid(QString::fromLatin1(command.words).split(QLatin1Char(' ')).size());
     for (auto it = result.m_options.cbegin(); it != result.m_options.cend(); ++it) {
         if (!isAllowed(command, it.key())) {
-            return fail(
-                usage(Text::tr("%1 has no option %2").arg(preferredName(command), it.key())));
+            return fail(usage(
+                Text::tr("%1 has no option %2").arg(QString::fromLatin1(command.words), it.key())));
         }
     }
     const QString wanted = QString::fromLatin1(command.positionals);
@@ -328,9 +305,10 @@ Result<Arguments> Arguments::parse(const QStringList& words)
     const qsizetype given = result.m_positionals.size();
     const bool isTooMuch = given > most && !wanted.contains(QLatin1String("..."));
     if (!result.has("--help") && (given < least || isTooMuch)) {
-        return fail(usage(most == 0
-                              ? Text::tr("%1 takes no more arguments").arg(preferredName(command))
-                              : Text::tr("%1 needs %2").arg(preferredName(command), wanted)));
+        return fail(usage(
+            most == 0
+                ? Text::tr("%1 takes no more arguments").arg(QString::fromLatin1(command.words))
+                : Text::tr("%1 needs %2").arg(QString::fromLatin1(command.words), wanted)));
     }
     return result.checkFiles().map([&result] { return result; });
 }

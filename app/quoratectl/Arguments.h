@@ -43,8 +43,6 @@ struct CommandSpec {
 using Commands = std::vector<CommandSpec>;
 
 const Commands& commands();
-/// The name that the help shows. Some commands have a second one; scripts may use either.
-[[nodiscard]] QString preferredName(const CommandSpec& command);
 /// The options that every command accepts, including those that platforms add.
 const std::vector<OptionSpec>& commonOptions();
 

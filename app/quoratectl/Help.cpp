@@ -103,8 +103,8 @@ QString optionLines(const std::vector<OptionSpec>& options)
 QString commandLines(const QString& prefix = {})
 {
     QString text;
-    for (const CommandSpec& command : listedCommands()) {
-        if (preferredName(command).startsWith(prefix)) {
+    for (const CommandSpec& command : commands()) {
+        if (QString::fromLatin1(command.words).startsWith(prefix)) {
             text += helpLine(synopsis(command), command.help);
         }
     }
@@ -115,8 +115,8 @@ QString commandLines(const QString& prefix = {})
 QString groupLines()
 {
     QStringList groups;
-    for (const CommandSpec& command : listedCommands()) {
-        groups.append(preferredName(command).section(u' ', 0, 0));
+    for (const CommandSpec& command : commands()) {
+        groups.append(QString::fromLatin1(command.words).section(u' ', 0, 0));
     }
     groups.removeDuplicates();
     groups.removeIf(
@@ -186,7 +186,8 @@ QString commandHelp(const CommandSpec& command)
             text += QStringLiteral("  %1\n").arg(example);
         }
     }
-    if (const QString more = commandLines(preferredName(command) + u' '); !more.isEmpty()) {
+    if (const QString more = commandLines(QString::fromLatin1(command.words) + u' ');
+        !more.isEmpty()) {
         text += u'\n' + more;
     }
     return text + u'\n' + Text::tr("For global options, run quoratectl help all.\n").translated();
@@ -194,26 +195,15 @@ QString commandHelp(const CommandSpec& command)
 
 } // namespace
 
-const Commands& listedCommands()
-{
-    static const Commands list = [] {
-        Commands all = commands();
-        std::erase_if(all, [](const CommandSpec& command) {
-            return QByteArray(command.words) == "services";
-        });
-        return all;
-    }();
-    return list;
-}
-
 QString synopsis(const CommandSpec& command)
 {
-    return (preferredName(command) + u' ' + QLatin1String(command.positionals)).trimmed();
+    return (QString::fromLatin1(command.words) + u' ' + QLatin1String(command.positionals))
+        .trimmed();
 }
 
 QStringList examplesOf(const CommandSpec& command)
 {
-    const QString name = preferredName(command);
+    const QString name = QString::fromLatin1(command.words);
     QStringList lines;
     for (const HelpSection& section : everydaySections()) {
         for (const EverydayCommand& each : section.commands) {

@@ -5,8 +5,6 @@
 
 namespace quorate::ctl {
 
-/// The commands that are advertised. One that only duplicates another is left out.
-[[nodiscard]] const Commands& listedCommands();
 /// "node drain NODE"
 [[nodiscard]] QString synopsis(const CommandSpec& command);
 /// Complete command lines. Only the everyday commands have any.

@@ -190,7 +190,7 @@ bench_poll() {
   local round
   new_lab 3 etcd
   for ((round = 0; round < rounds; ++round)); do
-    ctl system try "$source_dir/resources/systems/etcd" host-1 --ssh-config lab/ssh_config --accept-system --repeat 31 >/dev/null
+    ctl system test "$source_dir/resources/systems/etcd" host-1 --ssh-config lab/ssh_config --accept-system --repeat 31 >/dev/null
     record poll-quorate "$(grep -i median "$output" | grep -oE '[0-9.]+ ms' | tr -d ' ms')"
     series[once]=$(poll_script | lab run 1 bash)
     record poll-node "$(median once)"

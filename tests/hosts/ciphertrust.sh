@@ -214,7 +214,7 @@ case_rebuild_cancelled() {
 
 case_panes() {
   start_managers 2 $v10
-  run_ctl system try ciphertrust host-1 --ssh-config lab/ssh_config \
+  run_ctl system test ciphertrust host-1 --ssh-config lab/ssh_config \
     --ca lab/ca.crt --user admin --password-stdin <lab/password >"$output"
   expect_output '2\.10\.0\+7973'
   ctl service list
@@ -222,10 +222,10 @@ case_panes() {
   exits 1 ctl product licences # one has expired
   expect_output 'KMIP clients.*2040-01-31'
   expect_output 'DDC.*2020-01-31'
-  ctl backup take host-2 --backup-folder backups --yes
+  ctl backup create host-2 --backup-folder backups --yes
   expect_backup 2
   issue_new_certificate
-  ctl cert apply new.crt new.key --yes
+  ctl cert replace new.crt new.key --yes
   expect_new_certificate
   await_healthy
 

@@ -28,7 +28,7 @@ processes_of_polls() { # host
 expect_cheap_poll() { # system host limit
   local counts median
   trace_forks "$2"
-  ctl_json system try "$1" "host-$2" --ssh-config lab/ssh_config --repeat "$polls" >"$output"
+  ctl_json system test "$1" "host-$2" --ssh-config lab/ssh_config --repeat "$polls" >"$output"
   jq -e '.ready and all(.answers[]; .ok)' "$output" >/dev/null || fail "a part of the poll failed: $(<"$output")"
   counts=$(processes_of_polls "$2")
   note "processes in the polls of $1 on host-$2: $(xargs <<<"$counts")"

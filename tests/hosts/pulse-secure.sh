@@ -133,7 +133,7 @@ case_old_release_in_two_hops() {
 }
 
 expect_sessions() { # jq condition
-  expect_json "$1" system try pulse-secure "$(address_of 1)" --setting utc-offset=+02:00 --ca lab/ca.crt --user admin \
+  expect_json "$1" system test pulse-secure "$(address_of 1)" --setting utc-offset=+02:00 --ca lab/ca.crt --user admin \
     --password-stdin <lab/password
 }
 
@@ -143,7 +143,7 @@ case_panes() {
   expect_output gateway
   ctl product licences
   expect_output 'Concurrent users.*500'
-  ctl backup take "$(address_of 1)" --backup-folder backups --yes
+  ctl backup create "$(address_of 1)" --backup-folder backups --yes
   expect_export 1
   note "the list of users is complete, also above 1 MiB, or it is refused"
   stand_in 1 '{"users": 6000}' >/dev/null
@@ -158,7 +158,7 @@ case_panes() {
 
   note "the operator replaces the certificate"
   issue_new_certificate
-  ctl_start cert apply new.crt new.key --yes
+  ctl_start cert replace new.crt new.key --yes
   await "the instructions" grep -q 'Device Certificates' driver.log
   for host in $hosts; do
     lab put "$host" /etc/nginx/tls new.crt new.key

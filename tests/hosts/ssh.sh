@@ -34,7 +34,7 @@ case_oddities() {
   refused prompt-declined --password-stdin status <<<wrong
   expect_output 'sudo|password'
   ctl --password-stdin package stage "$deb" --sha256 "$(sha256 "$deb")" <<<"$password"
-  ctl --password-stdin backup take --backup-folder backups --yes <<<"$password"
+  ctl --password-stdin backup create --backup-folder backups --yes <<<"$password"
   [[ -n $(find backups -type f -name '*etcd-snapshot.db' -size +1k) ]] || fail "no snapshot was downloaded"
   grep -q 'ssh: .* host-1: upload ' "$home"/logs/quoratectl*.log || fail "the upload was not logged"
   expect_no_match "the password was stored" -rlF s3cret "$home" backups lab/host-1/upper/var/{lib/quorate,log}

@@ -221,7 +221,7 @@ Commands backupCommands()
          Text::tr("List backups with their node, age and location"),
          {backupFolderOption},
          inSession(listBackups)},
-        {"backup take",
+        {"backup create",
          "[NODE]",
          Text::tr("Create a backup, and download it with its key"),
          {backupFolderOption, kYesOption},

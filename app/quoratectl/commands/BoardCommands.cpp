@@ -269,7 +269,7 @@ void showAuthorities(Session& session)
 Commands boardCommands()
 {
     return {
-        {"cert board",
+        {"cert list",
          "",
          Text::tr("List the certificates of all endpoints, earliest expiry first"),
          {{"--endpoint", "HOST:PORT",

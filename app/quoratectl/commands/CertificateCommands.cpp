@@ -323,7 +323,7 @@ Commands certificateCommands()
          {kDaysOption},
          inEventLoop(startShow),
          Home::Unused},
-        {"cert judge",
+        {"cert verify",
          "FILE...",
          Text::tr("Verify that clients would trust a server certificate, and explain any problems"),
          {{"--host", "NAME", Text::tr("the name or address that clients connect to")},

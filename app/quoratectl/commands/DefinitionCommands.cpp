@@ -278,7 +278,7 @@ Commands systemCommands()
           {"--recordings", "DIR",
            Text::tr("replay the recordings in this folder instead of the definition's own")}},
          inSession(checkSystem)},
-        {"system try",
+        {"system test",
          "DIR HOST",
          Text::tr("Poll one host and show the raw responses, the jq result and the verdict"),
          {kSshConfigOption,

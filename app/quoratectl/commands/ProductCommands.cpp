@@ -360,7 +360,7 @@ Commands productCommands()
           kYesOption,
           kConfirmOption},
          inSession(removeProduct)},
-        {"product parity",
+        {"product compare",
          "",
          Text::tr("Show the differences between the nodes"),
          {{"--mend", "", Text::tr("sync the nodes")}, kYesOption},

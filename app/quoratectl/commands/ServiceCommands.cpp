@@ -119,11 +119,6 @@ void redeploy(Session& session)
 Commands serviceCommands()
 {
     return {
-        {"services",
-         "",
-         Text::tr("List the workloads of a cluster, and any warnings"),
-         {},
-         inSession(listServices)},
         {"redeploy",
          "KIND NAMESPACE/NAME",
          Text::tr("Restart every instance of a workload"),

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// `quoratectl cert board` over 300 endpoints, from its start to the whole table, against 300
+// `quoratectl cert list` over 300 endpoints, from its start to the whole table, against 300
 // `openssl s_client` that a shell starts all at once: at most 1.2 of their time.
 #include "tests/bench/certificate/Endpoints.h"
 #include "tests/bench/support/Authority.h"
@@ -40,7 +40,7 @@ int measureBoard(const QString& folder)
     file.close();
     const QStringList board{ownProgram(QStringLiteral("quoratectl")),
                             QStringLiteral("cert"),
-                            QStringLiteral("board"),
+                            QStringLiteral("list"),
                             QStringLiteral("--json"),
                             QStringLiteral("--days"),
                             QStringLiteral("0"),
@@ -53,7 +53,7 @@ int measureBoard(const QString& folder)
                        "127.0.0.1:$port </dev/null >/dev/null 2>&1 & port=$((port+1)); done; wait")
             .arg(kFirstPort)
             .arg(kFirstPort + kEndpoints));
-    Series ours(QStringLiteral("quoratectl cert board"), QStringLiteral("ms"));
+    Series ours(QStringLiteral("quoratectl cert list"), QStringLiteral("ms"));
     Series theirs(QStringLiteral("300 openssl s_client"), QStringLiteral("ms"));
     for (int round = 0; round < kRounds; ++round) {
         const ChildEnd end = runCommand(board, kLimitSeconds);

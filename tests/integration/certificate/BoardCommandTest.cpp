@@ -8,7 +8,7 @@
 #include <QJsonObject>
 #include <QTcpServer>
 
-/// `quoratectl cert board` over real servers.
+/// `quoratectl cert list` over real servers.
 namespace quorate::ctl {
 namespace {
 
@@ -43,7 +43,7 @@ TEST(BoardCommand, ShowsWhatEndsFirstAndWaitsForNobodyWhoHangs)
         text("list.txt"), "# ours\n" + endpoint(good).toLatin1() + " # the good one\n");
     const auto run = [&](const QStringList& more) {
         return test::runProgram(test::buildPath(text("bin/quoratectl")),
-                                QStringList{text("cert"), text("board"), text("--home"),
+                                QStringList{text("cert"), text("list"), text("--home"),
                                             shelf.folder().path(text("home")), text("--list"), list}
                                     + more);
     };
@@ -95,9 +95,9 @@ TEST(BoardCommand, NamesWhatItCouldNotCheckAndTrustsAnAddedCa)
                 + QStringList{text("--home"), shelf.folder().path(text("home"))});
     };
     const auto board = [&](const QByteArray& list) {
-        return run({text("board"), text("--list"), shelf.folder().write(text("list"), list)});
+        return run({text("list"), text("--list"), shelf.folder().write(text("list"), list)});
     };
-    EXPECT_EQ(run({text("board")}).exitCode, 3) << "there is nothing to check";
+    EXPECT_EQ(run({text("list")}).exitCode, 3) << "there is nothing to check";
     EXPECT_EQ(board({}).exitCode, 3);
     const auto typo = board(endpoint + "\rnowhere\r");
     EXPECT_EQ(typo.exitCode, 3);

@@ -137,7 +137,7 @@ TEST_F(CertificateExchange, ARequestTakesTheFileOfNoKeyNorOfWhatItReads)
 
 TEST_F(CertificateExchange, ANewPracticeClusterIsTrustedThroughItsClusterFile)
 {
-    const auto list = ctl.run({text("cert"), text("board")});
+    const auto list = ctl.run({text("cert"), text("list")});
     EXPECT_EQ(list.last()[text("verdict")][text("standing")], text("clear"))
         << list.output.toStdString();
 }
@@ -149,7 +149,7 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
         names.append(text("node-%1.").arg(node) + kName);
     }
     order("short", names);
-    const auto refused = with("apply", "short", {text("--yes")});
+    const auto refused = with("replace", "short", {text("--yes")});
     EXPECT_EQ(refused.exitCode, 1);
     EXPECT_TRUE(refused.last()[text("blocking")][0].toString().contains(text("not cover node-3.")))
         << refused.output.toStdString();
@@ -162,7 +162,7 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
     runInStore(
         "CREATE TRIGGER is_full BEFORE INSERT ON activity WHEN NEW.text LIKE 'Cluster certificate "
         "replacement started%' BEGIN SELECT RAISE(ABORT, 'the disk is full'); END");
-    const auto unrecorded = with("apply", "good", {text("--yes")});
+    const auto unrecorded = with("replace", "good", {text("--yes")});
     EXPECT_NE(unrecorded.exitCode, 0);
     EXPECT_TRUE(unrecorded.output.contains("the disk is full")) << unrecorded.output.toStdString();
     EXPECT_TRUE(isLeaseFree());
@@ -173,7 +173,7 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
     EXPECT_TRUE(alone.output.contains("good.key")) << "which it knows the place of";
     EXPECT_EQ(servedBefore(alone), before) << "nothing was sent";
 
-    const auto applied = with("apply", "good", {text("--yes")});
+    const auto applied = with("replace", "good", {text("--yes")});
     EXPECT_EQ(applied.exitCode, 0) << applied.output.toStdString();
     EXPECT_EQ(applied.last()[text("endpoints")].toArray().size(), 4);
     EXPECT_TRUE(isLeaseFree());
@@ -183,7 +183,7 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
     EXPECT_EQ(servedBefore(again).count(again.last()[text("chain")][0][text("sha256")].toString()),
               4);
 
-    const auto back = ctl.run({text("cert"), text("restore"), text("--yes")});
+    const auto back = ctl.run({text("cert"), text("rollback"), text("--yes")});
     EXPECT_EQ(back.exitCode, 0) << back.output.toStdString();
     EXPECT_TRUE(isLeaseFree());
     EXPECT_EQ(back.last()[text("sha256")], before.first());
@@ -195,12 +195,12 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
     EXPECT_TRUE(
         runInStore("SELECT 1 FROM activity WHERE text LIKE 'Cluster certificate rollback started%"
                    + print + "%'"));
-    const auto twice = ctl.run({text("cert"), text("restore"), text("--yes")});
+    const auto twice = ctl.run({text("cert"), text("rollback"), text("--yes")});
     EXPECT_EQ(twice.exitCode, 1);
     EXPECT_TRUE(twice.output.contains("already-restored")) << twice.output.toStdString();
     QStringList after;
     for (const QJsonValue row :
-         ctl.run({text("cert"), text("board")}).last()[text("rows")].toArray()) {
+         ctl.run({text("cert"), text("list")}).last()[text("rows")].toArray()) {
         if (row[text("role")] == text("cluster certificate")) {
             after.append(row[text("chain")][0][text("sha256")].toString());
         }
@@ -248,7 +248,7 @@ TEST_F(CertificateWithSpare, ANewcomerThatIsNotCoveredCausesAWarningButMayJoin)
     EXPECT_TRUE(
         replace("--dry-run").output.contains("certificate covers node-4.practice-mss.example"));
     order("members", {});
-    ASSERT_EQ(with("apply", "members", {text("--yes")}).exitCode, 0);
+    ASSERT_EQ(with("replace", "members", {text("--yes")}).exitCode, 0);
 
     const char* warning = "does not cover node-4.practice-mss.example";
     const Said tried = replace("--dry-run");

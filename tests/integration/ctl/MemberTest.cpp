@@ -151,7 +151,7 @@ TEST(CtlBackup, ADamagedCopyIsNotCompleteAndASilentNodeIsNamed)
     PracticeCluster cluster(test::text("cm"), 3, 600);
     ASSERT_TRUE(cluster.isUp());
     Ctl ctl(cluster);
-    const Said made = ctl.run(test::text("backup take node-3 --yes").split(u' '));
+    const Said made = ctl.run(test::text("backup create node-3 --yes").split(u' '));
     ASSERT_EQ(made.exitCode, 0);
     const auto list = [&] { return ctl.run({test::text("backup"), test::text("list")}).last(); };
     const QJsonValue taken = list().value(u"backups")[0];
@@ -215,7 +215,7 @@ TEST(CtlMember, ANewcomersMissingProductIsNamedAndCopiedBeforeItReplacesAMember)
                        QString::fromUtf8(made.output).trimmed(), test::text("--yes")})
                   .exitCode,
               0);
-    ASSERT_EQ(run("product parity --mend --yes").exitCode, 0) << "14.1.0 is now only on node-4";
+    ASSERT_EQ(run("product compare --mend --yes").exitCode, 0) << "14.1.0 is now only on node-4";
     const auto tried = [&] { return run("member replace node-3 node-4 --dry-run"); };
     ASSERT_TRUE(sandboxtest::eventually([&] {
         return tried().output.contains("node-4 cannot join: it is missing");

@@ -50,7 +50,7 @@ protected:
 
 TEST_F(CtlProduct, ANewVersionGoesToAllNodesAndTheObsoleteOneGoesAway)
 {
-    EXPECT_EQ(run("product parity").last().value(test::text("alike")).toBool(), true);
+    EXPECT_EQ(run("product compare").last().value(test::text("alike")).toBool(), true);
     const QString file = activation("host_access_for_the_cloud", "14.2.0");
     const QString renamed = cluster.temporary().path() + test::text("/download (1).jaw");
     ASSERT_TRUE(QFile::copy(file, renamed));
@@ -64,15 +64,15 @@ TEST_F(CtlProduct, ANewVersionGoesToAllNodesAndTheObsoleteOneGoesAway)
     EXPECT_EQ(run("product add", {file, test::text("--yes")}).error(),
               test::text("activation-refused"));
 
-    const Said parity = run("product parity");
+    const Said parity = run("product compare");
     EXPECT_EQ(parity.exitCode, 1) << "the older files are obsolete";
-    EXPECT_EQ(run("product parity", {test::text("--mend"), test::text("--yes")}).exitCode, 0);
+    EXPECT_EQ(run("product compare", {test::text("--mend"), test::text("--yes")}).exitCode, 0);
     EXPECT_FALSE(
         filesOf(1).contains(test::text("activation.host_access_for_the_cloud-14.1.0.jaw")));
     EXPECT_TRUE(QFile::exists(
         ctl.home() + test::text("/activations/activation.host_access_for_the_cloud-14.1.0.jaw")))
         << "the way back";
-    EXPECT_EQ(run("product parity").exitCode, 0);
+    EXPECT_EQ(run("product compare").exitCode, 0);
 }
 
 TEST_F(CtlProduct, AnInstallationCanRemoveWhatItSupersedes)
@@ -95,9 +95,9 @@ TEST_F(CtlProduct, WhatOneNodeLacksIsCopiedFromAnother)
                   .exitCode,
               0);
     EXPECT_FALSE(filesOf(2).contains(file));
-    const Said parity = run("product parity");
+    const Said parity = run("product compare");
     EXPECT_EQ(parity.last().value(test::text("mends")).toArray().size(), 1);
-    EXPECT_EQ(run("product parity", {test::text("--mend"), test::text("--yes")}).exitCode, 0);
+    EXPECT_EQ(run("product compare", {test::text("--mend"), test::text("--yes")}).exitCode, 0);
     EXPECT_TRUE(filesOf(2).contains(file));
     QStringList words =
         QStringList{test::text("product"), test::text("remove"), file} + ctl.options();
@@ -118,12 +118,12 @@ TEST_F(CtlProduct, WhomOneNodeTrustsTheOthersAreLetTrust)
             .act("POST", test::text("/certificates/trusted"), {{test::text("certificates"), pem}})
             .status,
         200);
-    const Said parity = run("product parity");
+    const Said parity = run("product compare");
     EXPECT_EQ(parity.exitCode, 1);
     EXPECT_EQ(parity.last().value(test::text("mends")).toArray().size(), 2);
     EXPECT_TRUE(parity.output.contains("node-1 does not trust Branch CA"));
-    EXPECT_EQ(run("product parity", {test::text("--mend"), test::text("--yes")}).exitCode, 0);
-    EXPECT_EQ(run("product parity").exitCode, 0);
+    EXPECT_EQ(run("product compare", {test::text("--mend"), test::text("--yes")}).exitCode, 0);
+    EXPECT_EQ(run("product compare").exitCode, 0);
 }
 
 TEST_F(CtlProduct, NodesRefuseWhatTheProductRefuses)

@@ -19,7 +19,7 @@ QStringList setUpWords(const PracticeCluster& cluster)
         cluster.temporary().write(test::text("phrase"), QByteArray(kPhrase) + '\n');
     QFile::setPermissions(file, QFile::ReadOwner);
     return {test::text("replication"),
-            test::text("set-up"),
+            test::text("setup"),
             test::text("node-1"),
             test::text("--yes"),
             test::text("--passphrase-file"),
@@ -53,9 +53,9 @@ TEST(CtlReplication, IsSetUpTestedInBothDirectionsAndTakenApart)
     EXPECT_TRUE(ctl.run({test::text("replication"), test::text("show")})
                     .output.contains("passphrase-differs"));
 
-    EXPECT_EQ(ctl.run({test::text("replication"), test::text("take-apart"), test::text("--yes")})
-                  .exitCode,
-              0);
+    EXPECT_EQ(
+        ctl.run({test::text("replication"), test::text("disable"), test::text("--yes")}).exitCode,
+        0);
     EXPECT_EQ(ctl.run({test::text("replication"), test::text("show")}).exitCode, 0)
         << "nobody replicates";
     EXPECT_FALSE(ctl.heard().contains(kPhrase));
@@ -139,7 +139,7 @@ TEST(CtlReplication, GetsAnotherPrimaryAndIsNotChangedWhileAServerIsSilent)
     const Said moved = ctl.run(setUp);
     EXPECT_EQ(moved.exitCode, 0) << moved.output.toStdString();
     cluster.power(3, "off");
-    EXPECT_EQ(ctl.run(test::text("replication take-apart --yes").split(u' ')).exitCode, 1);
+    EXPECT_EQ(ctl.run(test::text("replication disable --yes").split(u' ')).exitCode, 1);
     EXPECT_EQ(rolesOf(ctl).join(u','), test::text("node-1 replica 1,node-2 primary 2,node-3  0"));
 }
 

@@ -62,7 +62,7 @@ TEST_F(LabCertificates, ExchangeASecretAndBringTheFormerBack)
         canary.expectNotIn(said.output + said.errors, words.join(QLatin1Char(' ')));
         return said;
     };
-    const auto refused = call(QStringList{text("cert"), text("apply"), pem} + keep);
+    const auto refused = call(QStringList{text("cert"), text("replace"), pem} + keep);
     EXPECT_EQ(refused.exitCode, 1);
     EXPECT_TRUE(refused.output.contains("read-only")) << refused.output.toStdString();
     ctl.expectDone({text("cluster"), text("read-only"), text("off")});
@@ -72,14 +72,14 @@ TEST_F(LabCertificates, ExchangeASecretAndBringTheFormerBack)
     EXPECT_EQ(documentOf(checked)[text("differences")].toArray().size(), 2);
     EXPECT_EQ(secretData("tls.crt"), first.pem()) << "a trial by the API server changes nothing";
 
-    const auto applied = call(QStringList{text("cert"), text("apply"), pem} + keep);
+    const auto applied = call(QStringList{text("cert"), text("replace"), pem} + keep);
     EXPECT_EQ(applied.exitCode, 0) << applied.output.toStdString();
     EXPECT_EQ(secretData("tls.crt"), second.pem());
     EXPECT_EQ(QFile::permissions(files.path(text("former/key.pem")))
                   & (QFileDevice::ReadGroup | QFileDevice::ReadOther),
               QFileDevice::Permissions());
 
-    const auto back = call(QStringList{text("cert"), text("restore")} + keep);
+    const auto back = call(QStringList{text("cert"), text("rollback")} + keep);
     EXPECT_EQ(back.exitCode, 0) << back.output.toStdString();
     EXPECT_EQ(secretData("tls.crt"), first.pem());
     canary.expectNotBelow(ctl.home().path());
@@ -90,7 +90,7 @@ TEST_F(LabCertificates, ExchangeASecretAndBringTheFormerBack)
 TEST_F(LabCertificates, TheBoardHasTheControlPlaneAndOurOwn)
 {
     using test::text;
-    const auto said = ctl.call({text("cert"), text("board"), text("--json")});
+    const auto said = ctl.call({text("cert"), text("list"), text("--json")});
     QStringList roles;
     for (const QJsonValue row : documentOf(said)[text("rows")].toArray()) {
         EXPECT_EQ(row[text("status")] == text("not-checked"), row[text("role")] == text("kubelet"))

@@ -62,14 +62,14 @@ protected:
 TEST_F(CertificateCommand, JudgesAndSaysSoByItsExitCode)
 {
     const auto good =
-        run("cert judge server.pem --ca root.pem --host a.example.org --at 2026-12-01 "
+        run("cert verify server.pem --ca root.pem --host a.example.org --at 2026-12-01 "
             "--json");
     EXPECT_EQ(good.exitCode, 0) << good.errors.toStdString();
     EXPECT_TRUE(json(good)[text("trusted")].toBool());
     EXPECT_TRUE(json(good)[text("problems")].toArray().isEmpty());
     EXPECT_EQ(json(good)[text("chain")][0][text("name")], text("a.example.org"));
 
-    const auto late = run("cert judge server.pem --ca root.pem --at 1900000000 --json");
+    const auto late = run("cert verify server.pem --ca root.pem --at 1900000000 --json");
     EXPECT_EQ(late.exitCode, 1);
     EXPECT_FALSE(json(late)[text("trusted")].toBool(true));
     const QJsonValue problem = json(late)[text("problems")][0];
@@ -77,9 +77,9 @@ TEST_F(CertificateCommand, JudgesAndSaysSoByItsExitCode)
     EXPECT_FALSE(problem[text("text")].toString().isEmpty());
     EXPECT_FALSE(problem[text("cure")].toString().isEmpty());
 
-    EXPECT_EQ(run("cert judge server.pem --at yesterday").exitCode, 2);
-    EXPECT_EQ(run("cert judge nowhere.pem").exitCode, 1);
-    const auto plain = run("cert judge server.pem --ca root.pem --host b --at 2026-12-01");
+    EXPECT_EQ(run("cert verify server.pem --at yesterday").exitCode, 2);
+    EXPECT_EQ(run("cert verify nowhere.pem").exitCode, 1);
+    const auto plain = run("cert verify server.pem --ca root.pem --host b --at 2026-12-01");
     EXPECT_EQ(plain.exitCode, 1);
     EXPECT_TRUE(plain.output.startsWith("Not trusted as a TLS server for b.\n"));
 }
@@ -103,12 +103,12 @@ TEST_F(CertificateCommand, WhatWasNotCheckedIsNoAllClear)
     EXPECT_EQ(run("cert show root.pem --days 0").exitCode, 0);
     for (const char* words : {"cert show root.pem cut.pem", "cert show root.pem cut.pem --days 0",
                               "cert show key.pem --days 0", "cert show nowhere.pem --days 0",
-                              "cert judge server.pem cut.pem --ca root.pem --at 2026-12-01",
-                              "cert judge server.pem --ca cut.pem"}) {
+                              "cert verify server.pem cut.pem --ca root.pem --at 2026-12-01",
+                              "cert verify server.pem --ca cut.pem"}) {
         EXPECT_EQ(run(words).exitCode, 3) << words;
     }
     EXPECT_EQ(run("cert show gopher://127.0.0.1:1").exitCode, 2);
-    EXPECT_EQ(run("cert judge server.pem --host a:b").exitCode, 2);
+    EXPECT_EQ(run("cert verify server.pem --host a:b").exitCode, 2);
 }
 
 TEST_F(CertificateCommand, BothCertificatesOfAServerAndItsStapleCount)

@@ -48,7 +48,7 @@ TEST(CommandLine, ValuesAndArgumentsArriveUnchanged)
                   .values("--param"),
               wordsOf(" --json -5 -- --a= a=b [a,b] -out Köln"));
     EXPECT_EQ(accepted("cert trust [::1] ++ - Сервер").positionals(), wordsOf("[::1] ++ - Сервер"));
-    EXPECT_EQ(accepted("cert restore --for a --cluster b --for=c").values("--cluster"),
+    EXPECT_EQ(accepted("cert rollback --for a --cluster b --for=c").values("--cluster"),
               wordsOf("a b c"));
 }
 
@@ -59,17 +59,6 @@ TEST(CommandLine, TwoDashesEndTheOptions)
     EXPECT_FALSE(arguments.json());
 }
 
-TEST(CommandLine, ACommandHasItsNewNameAndItsOldOne)
-{
-    EXPECT_EQ(accepted("cert verify a.pem").spec(), accepted("cert judge a.pem").spec());
-    EXPECT_EQ(accepted("cert verify a.pem").positionals(), wordsOf("a.pem"));
-    EXPECT_EQ(accepted("replication disable").command(), text("replication take-apart"));
-    EXPECT_EQ(std::ranges::count_if(
-                  commands(),
-                  [](const CommandSpec& each) { return preferredName(each) != text(each.words); }),
-              10);
-}
-
 TEST(CommandLine, AMistakeIsNamed)
 {
     for (const auto& [line, refusal] : std::map<std::string, const char*>{
@@ -78,7 +67,7 @@ TEST(CommandLine, AMistakeIsNamed)
              {"node drain a --yes=false", "--yes takes no value"},
              {"node drain a --yes=", "--yes takes no value"},
              {"node drain a --grace", "--grace needs SECONDS"},
-             {"cert restore --for", "--for needs CLUSTER"},
+             {"cert rollback --for", "--for needs CLUSTER"},
              {"status --yes", "status has no option --yes"},
              {"status now", "status takes no more arguments"},
              {"node drain", "node drain needs NODE"},
@@ -132,31 +121,6 @@ TEST(CommandLine, CommandsAgreeOnWhichOptionsTakeAValue)
     }
 }
 
-TEST(CommandLine, EveryCommandAndFlagOfTheLastReleaseIsAccepted)
-{
-    const auto file =
-        readPlainFile(test::sourcePath(text("tests/unit/ctl/flags-63e04a1.txt")), 100000);
-    ASSERT_TRUE(file.has_value());
-    const QStringList lines = QString::fromUtf8(*file).trimmed().split(u'\n');
-    ASSERT_GT(lines.size(), 2);
-    const QString common = lines.at(1).section(u':', 1);
-    for (const QString& line : lines.mid(2)) {
-        const QString command = line.section(u':', 0, 0);
-        const QString flags = (common + line.section(u':', 1)).simplified();
-        // Every value is empty. The flags include --help, so the command's arguments may be
-        // missing.
-        const auto parsed =
-            Arguments::parse(QString(command + u' ' + flags).replace(u'=', u' ').split(u' '));
-        ASSERT_TRUE(parsed.has_value()) << describe(parsed.error()).english().toStdString();
-        EXPECT_EQ(parsed->command(), command);
-        EXPECT_EQ(parsed->positionals(), QStringList());
-        for (const QString& flag : flags.split(u' ')) {
-            EXPECT_TRUE(flag == text("--for=") || parsed->has(qPrintable(flag.section(u'=', 0, 0))))
-                << (command + u' ' + flag).toStdString();
-        }
-    }
-}
-
 TEST(CommandLine, WhatRunShowOffersIsACommand)
 {
     using enum run::RunCommand;
@@ -169,7 +133,7 @@ TEST(CommandLine, WhatRunShowOffersIsACommand)
 TEST(CommandLine, NoFileIsWrittenTwiceOrOverWhatIsRead)
 {
     const test::TempDir folder;
-    const QStringList board{text("cert"), text("board"), text("--table"), folder.path(text("s"))};
+    const QStringList board{text("cert"), text("list"), text("--table"), folder.path(text("s"))};
     EXPECT_TRUE(refusalOf(board + QStringList{text("--calendar"), folder.path(text("./s"))})
                     .contains(text("Two outputs would be written")));
     EXPECT_EQ(refusalOf(board + QStringList{text("--calendar"), folder.path(text("t"))}),
@@ -197,7 +161,7 @@ TEST(CommandLine, ADashIsStandardOutput)
     const QStringList plan{text("plan"), text("-o")};
     EXPECT_EQ(Arguments::parse(plan + QStringList{text("-")})->outputFile(), QString());
     EXPECT_EQ(Arguments::parse(plan + QStringList{text("p.yaml")})->outputFile(), text("p.yaml"));
-    EXPECT_TRUE(refusalOf({text("cert"), text("board"), text("--table"), text("-"),
+    EXPECT_TRUE(refusalOf({text("cert"), text("list"), text("--table"), text("-"),
                            text("--calendar"), text("-")})
                     .contains(text("Two outputs would be written")));
 }

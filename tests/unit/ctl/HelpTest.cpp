@@ -57,28 +57,22 @@ TEST(Help, EveryEverydayCommandHasValidExamples)
         for (const QString& example : examples) {
             const auto parsed = parsedLine(example);
             ASSERT_TRUE(parsed) << example.toStdString();
-            EXPECT_EQ(preferredName(*parsed->spec()), name);
+            EXPECT_EQ(parsed->command(), name);
         }
     }
 }
 
-TEST(Help, AllListsEveryCommandButNoAlias)
+TEST(Help, AllListsEveryCommand)
 {
     const QString all = helpOf(u"help all"_s);
     const QStringList listed = commandsIn(all);
-    QStringList unlisted;
     for (const CommandSpec& command : commands()) {
-        const QString name = preferredName(command);
-        const QString words = test::text(command.words);
-        const QString help = helpOf(u"help "_s + words);
+        const QString name = test::text(command.words);
+        const QString help = helpOf(u"help "_s + name);
         EXPECT_EQ(help, helpOf(name + u" --help"_s));
         EXPECT_TRUE(help.startsWith(u"quoratectl "_s + name));
-        EXPECT_TRUE(name == words || !(all + help).contains(words)) << command.words;
-        if (!listed.contains(name)) {
-            unlisted.append(name);
-        }
+        EXPECT_TRUE(listed.contains(name)) << command.words;
     }
-    EXPECT_EQ(unlisted, QStringList({u"services"_s}));
     for (const OptionSpec& option : commonOptions()) {
         EXPECT_TRUE(all.contains(u"\n  %1 "_s.arg(test::text(option.name)))) << option.name;
     }

@@ -60,12 +60,13 @@ QString optionTable(const std::vector<OptionSpec>& options)
 
 QString commandsPage()
 {
-    Commands sorted = listedCommands();
-    std::ranges::sort(sorted, {}, preferredName);
+    Commands sorted = commands();
+    std::ranges::sort(sorted, {},
+                      [](const CommandSpec& each) { return QLatin1String(each.words); });
     TableRows index;
     QString sections;
     for (const CommandSpec& command : sorted) {
-        const QString name = preferredName(command);
+        const QString name = QString::fromLatin1(command.words);
         index.push_back(
             {u"[%1](#%2)"_s.arg(name, QString(name).replace(u' ', u'-')), prose(command.help)});
         sections += u"\n## %1\n\n`quoratectl %2`\n\n%3.\n"_s.arg(name, synopsis(command),

@@ -248,9 +248,9 @@ TEST_F(MeterCommand, KeepsSumsOfWhatIsOld)
                                   "bert,P,2024-05-01T08:30:00Z,2024-05-01T08:40:00Z\n");
     EXPECT_EQ(run("meter import old.csv").exitCode, 0);
     const auto before = run("meter peaks --by hour --json").output;
-    EXPECT_EQ(run("meter keep 30").exitCode, 2) << "not without being told twice";
-    EXPECT_EQ(json(run("meter keep --json"))[text("sessions")], 0);
-    const QJsonObject said = json(run("meter keep 30 --yes --json"));
+    EXPECT_EQ(run("meter retention 30").exitCode, 2) << "not without being told twice";
+    EXPECT_EQ(json(run("meter retention --json"))[text("sessions")], 0);
+    const QJsonObject said = json(run("meter retention 30 --yes --json"));
     EXPECT_EQ(said[text("days")], 30);
     EXPECT_EQ(said[text("sessions")], 2);
     EXPECT_FALSE(said[text("sumsUntil")].isNull());

@@ -324,9 +324,9 @@ TEST_P(NotedRelease, CommandsKeepTheirFlags)
     ASSERT_EQ(flags.size(), GetParam().commands);
     const QByteArray global = ctl(text("help all")).output;
     for (const QString& command : flags.keys()) {
-        const test::ProgramOutcome help = ctl(command + text(" --help"));
-        EXPECT_TRUE(help.output.startsWith("quoratectl " + command.toUtf8()))
-            << command.toStdString();
+        const QString name = command == u"services" ? text("service list") : command;
+        const test::ProgramOutcome help = ctl(name + text(" --help"));
+        EXPECT_TRUE(help.output.startsWith("quoratectl " + name.toUtf8())) << name.toStdString();
         const QStringList words =
             QString::fromUtf8(global + help.output).split(QRegularExpression(text("[^\\w-]+")));
         for (const QString& flag : flags[command].toVariant().toStringList()) {

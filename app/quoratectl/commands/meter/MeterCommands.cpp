@@ -311,7 +311,7 @@ Commands meterCommands()
         {"meter report", "",
          Text::tr("Create a report with the result, peaks, usage, denials and a forecast"),
          reporting(byPeriod, {within, licencesOption}), onUsage(reportUsage)},
-        {"meter keep",
+        {"meter retention",
          "[DAYS]",
          Text::tr("Show or set how many days detailed records are kept"),
          {kYesOption, zoneOption, kDatabaseOption},

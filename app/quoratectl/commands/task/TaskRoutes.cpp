@@ -31,14 +31,13 @@ constexpr TaskRoute kTaskRoutes[] = {
     {"member replace", "member-replace"},
     {"member reinitialise", "member-rejoin"},
     {"member sync", "product-list", TaskRoute::Use::Shows},
-    {"backup take", "backup"},
+    {"backup create", "backup"},
     {"backup restore", "restore"},
     {"package stage", "stage"},
     {"upgrade", "upgrade", TaskRoute::Use::Own},
     {"patch", "patch-os", TaskRoute::Use::Own},
     {"rollback", "rollback", TaskRoute::Use::Own},
     {"service list", "service-list", TaskRoute::Use::Lists},
-    {"services", "service-list", TaskRoute::Use::Lists},
     {"service logs", "logs", TaskRoute::Use::Lists},
     {"service set", "properties"},
     {"service properties", "properties", TaskRoute::Use::Shows},
@@ -46,13 +45,13 @@ constexpr TaskRoute kTaskRoutes[] = {
     {"redeploy", "redeploy", TaskRoute::Use::Shows},
     {"service front", "web-server"},
     {"product list", "product-list", TaskRoute::Use::Lists, "licence-list"},
-    {"product parity", "product-list", TaskRoute::Use::Lists, "licence-list"},
+    {"product compare", "product-list", TaskRoute::Use::Lists, "licence-list"},
     {"product licences", "licence-list", TaskRoute::Use::Lists, "product-list"},
     {"product add", "product-add", TaskRoute::Use::Changes, "licence-add"},
     {"product remove", "product-remove", TaskRoute::Use::Changes, "licence-remove"},
-    {"replication set-up", "replication"},
+    {"replication setup", "replication"},
     {"replication show", "replication", TaskRoute::Use::Shows},
-    {"replication take-apart", "disable-replication"},
+    {"replication disable", "disable-replication"},
     {"cert list", "certificate-list", TaskRoute::Use::Own},
     {"cert replace", "certificate-import", TaskRoute::Use::Own},
     {"meter collect", "metering", TaskRoute::Use::Shows},
@@ -206,7 +205,7 @@ void addTaskOptions(CommandSpec& command)
 QString commandFor(const systems::Task& task)
 {
     if (const char* command = dedicatedCommand(task)) {
-        return QLatin1String("quoratectl ") + preferredName({.words = command});
+        return QLatin1String("quoratectl ") + QString::fromLatin1(command);
     }
     QString line = QLatin1String("quoratectl task ") + task.id;
     for (const procedure::ParameterSpec& input : task.inputs) {
