@@ -11,7 +11,6 @@ quorate_library(NAME procedure
     load/LoaderGuided.cpp
     load/LoaderRules.cpp
     load/LoaderSteps.cpp
-    load/Released.cpp
     NodeTargets.cpp
     Parameters.cpp
     Paths.cpp

@@ -2,7 +2,6 @@
 #include "core/system/Definition.h"
 
 #include "core/base/PlainFile.h"
-#include "core/procedure/load/Released.h"
 #include "core/procedure/yaml/YamlMerge.h"
 #include "core/system/OwnText.h"
 #include "core/system/read/Sections.h"
@@ -224,7 +223,6 @@ Result<Definition> parseDefinition(const QByteArray& yamlText, const QString& fi
     definition.sha256 = QCryptographicHash::hash(yamlText + own, QCryptographicHash::Sha256);
     definition.digest =
         QCryptographicHash::hash(executedPart(*root, {}) + own, QCryptographicHash::Sha256);
-    definition.formerSha256 += procedure::releasedDefinitions(definition.digest);
     return definition;
 }
 

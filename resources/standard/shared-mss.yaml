@@ -45,7 +45,6 @@ actions:
 procedures:
   reboot:
     title: Reboot nodes gracefully (guided)
-    former-sha256: b1f60c12e4369c8fd8fc6dcb3cd091d85f413d58f13e2354c09411381c550931 # mss-vm-reboot in 0.4
     source: {document: Management and Security Server Deployment Guide, section: 2.4.2 Failures handling}
     users: {cut-off: false, impact: Clients of the node that restarts have to reconnect to another node.}
     undo: Nothing has to be undone.

@@ -54,8 +54,6 @@ const std::vector<Allowance>& allowances()
          "a practice node has threads of its own, which pace heartbeats and pretended work"},
         {"platform-name", "app/sandbox/cli/Commands.cpp",
          "practice nodes speak this API, and their cluster file says so"},
-        {"platform-name", "core/procedure/load/Released.cpp",
-         "lists the IDs of released procedures"},
         {"layer", "app/screenshots/",
          "draws the scenes of tests/fixtures; a tool for us that is never shipped"},
         {"event-loop", "app/screenshots/",

@@ -8,7 +8,6 @@
 #include "core/procedure/load/LoaderChecks.h"
 #include "core/procedure/load/LoaderGuided.h"
 #include "core/procedure/load/LoaderSteps.h"
-#include "core/procedure/load/Released.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -200,7 +199,7 @@ void readMethod(yaml::Report& report, yaml::MapReader& in, Procedure& out)
     if (in.has(word("from")) && out.sourceFrom.isEmpty()) {
         in.reject(word("from"), Text::tr("must name a parameter, such as $running-version"));
     }
-    out.formerSha256 = in.digests(word("former-sha256")) + releasedProcedures(out.id);
+    out.formerSha256 = in.digests(word("former-sha256"));
 }
 
 /// What the procedure repairs, and how it is reverted.

@@ -60,9 +60,7 @@ Result<void> judgeText(const Plan& plan, const Plan& now, bool isProcedureSuspec
 bool hasSameDefinition(const Plan& plan, const Procedure& procedure)
 {
     return procedure.formerDefinitionSha256.contains(plan.cluster.definitionSha256)
-           || (plan.definitionDigest.isEmpty()
-                   ? plan.cluster.definitionSha256 == procedure.definitionSha256
-                   : plan.definitionDigest == procedure.definitionDigest);
+           || plan.definitionDigest == procedure.definitionDigest;
 }
 
 /// The file that a plan claims to come from. It decides which wording may differ.

@@ -2,7 +2,6 @@
 format: 1
 id: mss-legacy-promote
 title: Replace a lost master with a slave (guided)
-former-sha256: 22a17d0c6a49ebf2f863cb78c2d3e72ebb11ee673b2b2bd7512ad60da6e561d0 # 0.4
 system: mss-legacy
 source:
   document: Technical note 7021591

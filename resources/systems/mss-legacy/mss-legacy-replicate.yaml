@@ -2,7 +2,6 @@
 format: 1
 id: mss-legacy-replicate
 title: Set up replication (guided)
-former-sha256: 18602e55ed92f05c32e79bed1fdd2604ab34c82320cdf5412e4d063673263a61 # 0.4
 system: mss-legacy
 source:
   document: Enabling and Configuring Replication, technical note 7021590

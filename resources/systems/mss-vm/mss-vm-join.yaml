@@ -2,7 +2,6 @@
 format: 1
 id: mss-vm-join
 title: Join an appliance to the cluster (guided)
-former-sha256: 243a5d3e5b547070af6c6bda194a5a885a44edc8c36f1c3f8f008f1cb7cdf58e # 0.4
 system: mss-vm
 source:
   document: Management and Security Server Deployment Guide

@@ -2,7 +2,6 @@
 format: 1
 id: mss-vm-remove
 title: Remove a node from the cluster (guided)
-former-sha256: 5f46fc510607393b42e6c44be6f59e895b5b0252fe9ac5143ce2f60673aba3af # 0.4
 system: mss-vm
 source:
   document: Management and Security Server Deployment Guide

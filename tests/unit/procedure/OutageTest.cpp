@@ -238,22 +238,6 @@ TEST(Methods, NoneFitsAControlPlaneThatAProviderRuns)
     EXPECT_TRUE(isRefusedWith(appPlan(outageProcedure(), {}, snapshot), "control-plane-managed"));
 }
 
-TEST(FormerTitle, KeepsItsPlansValidButNothingElse)
-{
-    const procedure::Procedure now = shippedProcedure(key("mss-appliance"));
-    const ClusterSnapshot snapshot = sampleSnapshot(SystemKind::Mss, 3, kOld);
-    const Package package = samplePackage(SystemKind::Mss, kOld, kNew);
-    procedure::Plan plan = makePlan(now, snapshot, package, sampleOptions()).value();
-    plan.procedureTitle = key("MSS appliance, one node at a time");
-    EXPECT_TRUE(
-        isRefusedWith(judgePlan(plan, &now, snapshot, package, sampleOptions()), "plan-outdated"));
-    plan.procedureSha256 = now.formerSha256.first();
-    EXPECT_TRUE(judgePlan(plan, &now, snapshot, package, sampleOptions()));
-    plan.steps.pop_back();
-    EXPECT_TRUE(
-        isRefusedWith(judgePlan(plan, &now, snapshot, package, sampleOptions()), "plan-outdated"));
-}
-
 Result<procedure::Plan> judgedApp(const procedure::Plan& saved, const procedure::Procedure& now,
                                   const ClusterSnapshot& snapshot = appSnapshot())
 {

@@ -198,8 +198,10 @@ TEST(CurrentMaintenancePlan, KeepsWhatTheOperatorChose)
     EXPECT_EQ(procedure::planHash(*judged), procedure::planHash(*made));
 
     // Claiming to be from an earlier version does not get the instructions to the operator.
-    changed.procedureSha256 = procedure.formerSha256.back();
-    const auto former = judgePlan(changed, &procedure, snapshot, std::nullopt, sampleOptions());
+    procedure::Procedure reworded = procedure;
+    changed.procedureSha256.fill('x');
+    reworded.formerSha256 = {changed.procedureSha256};
+    const auto former = judgePlan(changed, &reworded, snapshot, std::nullopt, sampleOptions());
     ASSERT_TRUE(former);
     EXPECT_EQ(former->steps, made->steps);
 }

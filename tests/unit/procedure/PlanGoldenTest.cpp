@@ -96,21 +96,16 @@ void expectGolden(const QString& name, const QByteArray& got)
 }
 
 /// The files in `released` were written by an earlier version. Never rewrite them.
-TEST(ReleasedPlans, AreAcceptedUnlessTheyDoSomethingElse)
+TEST(ReleasedPlans, OpenWithTheirHashes)
 {
     for (const char* id :
          {"mss-appliance", "cm-online", "mss-replicated", "kubernetes-node-maintenance"}) {
         QFile file(sourcePath(key("tests/golden/procedure/released/%1-3.plan.yaml").arg(key(id))));
         ASSERT_TRUE(file.open(QIODevice::ReadOnly)) << id;
-        auto saved = procedure::planFromYaml(file.readAll(), key(id));
+        const QByteArray yaml = file.readAll();
+        const auto saved = procedure::planFromYaml(yaml, key(id));
         ASSERT_TRUE(saved) << describe(saved.error()).english().toStdString();
-        const Inputs in = inputsOf({id, 3});
-        const auto judge = [&] {
-            return judgePlan(*saved, &in.procedure, in.snapshot, in.package, sampleOptions());
-        };
-        EXPECT_TRUE(judge()) << describe(judge().error()).english().toStdString();
-        saved->steps.back().limit += Seconds(1);
-        EXPECT_FALSE(judge()) << id;
+        EXPECT_TRUE(yaml.contains(procedure::planHash(*saved).toLatin1())) << id;
     }
 }
 

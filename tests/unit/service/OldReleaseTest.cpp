@@ -9,7 +9,6 @@
 // Their homes also have two definitions of the user's, and an interrupted upgrade of etcd with its
 // plan. An archive with a suffix has a single run, and its tests say how it was made.
 // Never regenerate them. If a test fails here, users of that release would be affected too.
-#include "core/procedure/load/Loader.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/Services.h"
 #include "core/store/Store.h"
@@ -112,13 +111,12 @@ protected:
                       QString());
         }
     }
-    procedure::Plan expectPlan(const char* file, const char* hash) const
+    void expectPlan(const char* file, const char* hash) const
     {
         const QByteArray yaml = folder.read(text(file));
-        procedure::Plan plan = procedure::planFromYaml(yaml, text(file)).value();
+        const procedure::Plan plan = procedure::planFromYaml(yaml, text(file)).value();
         EXPECT_EQ(procedure::planHash(plan), text(hash));
         EXPECT_EQ(procedure::toYaml(plan).toStdString(), yaml.toStdString());
-        return plan;
     }
 
     test::TempDir folder;
@@ -158,13 +156,9 @@ TEST_F(Release63e04a1, HomeKeepsItsActivityLogAndItsInterruptedRun)
     expectActivity(*all, 8);
 }
 
-TEST_F(Release63e04a1, PlanKeepsItsHashItsTextAndItsProcedure)
+TEST_F(Release63e04a1, PlanKeepsItsHashAndItsText)
 {
-    const procedure::Plan plan =
-        expectPlan("plan.yaml", "90dcd00c8136955fa96894577b0eebd54f0f4bfa4a05e5375069c04028c3b817");
-    EXPECT_THAT(procedure::loadProcedures().value(),
-                testing::Contains(testing::Field(&procedure::Procedure::formerSha256,
-                                                 testing::Contains(plan.procedureSha256))));
+    expectPlan("plan.yaml", "90dcd00c8136955fa96894577b0eebd54f0f4bfa4a05e5375069c04028c3b817");
 }
 
 /// The archive has only the home of a colleague who took over an upgrade of etcd, and was killed.

@@ -194,12 +194,5 @@ TEST_F(SavedPlan, OfTheReleaseIsOutOfDateWithTheShippedDefinition)
                 testing::StartsWith("Create a new plan"));
 }
 
-/// A definition that comes to execute something else leaves this list and load/Released.cpp.
-TEST(ReleasedDefinitions, StillExecuteWhatTheirPlansExpect)
-{
-    const auto definition = readDefinition(u":/quorate/systems/mss-legacy"_s);
-    EXPECT_EQ(definition.value()->formerSha256.size(), 1);
-}
-
 } // namespace
 } // namespace quorate::systems

@@ -37,49 +37,6 @@ TEST(VendorSteps, ReferOnlyToTasksThatTheSystemCanDo)
     }
 }
 
-ClusterSnapshot threeAppliances(const Definition& definition)
-{
-    ClusterSnapshot snapshot;
-    snapshot.identity.system = SystemKind{definition.id};
-    snapshot.identity.rules = definition.rules;
-    snapshot.identity.definitionSha256 = definition.sha256;
-    ClusterView view;
-    for (const char* name : {"mss-1", "mss-2", "mss-3"}) {
-        view.members.push_back({.id = NodeId{QLatin1String(name)}, .voter = true});
-    }
-    const NodeSelf self{.state = NodeState::Ready, .voter = true};
-    for (const auto& member : view.members) {
-        snapshot.nodes.push_back({.id = member.id,
-                                  .name = member.id.value,
-                                  .last = Observation{member.id, snapshot.takenAt, self, view},
-                                  .attemptedAt = snapshot.takenAt});
-    }
-    return snapshot;
-}
-
-TEST(VendorSteps, AReleasedRebootPlanStillRunsAndGetsTheGracefulSteps)
-{
-    const DefinitionPtr definition = vendorSystem("mss-vm");
-    const auto reboot = standardProcedures(*definition).at({u"mss-vm-reboot"_s}).value();
-    const ClusterSnapshot snapshot = threeAppliances(*definition);
-    procedure::PlanOptions options;
-    options.definitionDigest = definition->digest;
-    auto saved = makePlan(reboot, snapshot, std::nullopt, options);
-    ASSERT_TRUE(saved) << saved.error().message.english().toStdString();
-    const auto instructionsOf = [](procedure::Plan& plan) -> Text& {
-        return std::get<act::Manual>(plan.steps.at(2).act.value()).instructions;
-    };
-    instructionsOf(*saved) = Text::fromData(u"Follow the steps for a graceful reboot."_s);
-    EXPECT_FALSE(judgePlan(*saved, &reboot, snapshot, std::nullopt, options));
-
-    saved->procedureSha256 =
-        QByteArray::fromHex("b1f60c12e4369c8fd8fc6dcb3cd091d85f413d58f13e2354c09411381c550931");
-    auto judged = judgePlan(*saved, &reboot, snapshot, std::nullopt, options);
-    ASSERT_TRUE(judged) << judged.error().message.english().toStdString();
-    EXPECT_THAT(instructionsOf(*judged).english().toStdString(),
-                testing::ContainsRegex("kubectl drain.*reboot mss-.*kubectl uncordon"));
-}
-
 /// The exit status and output of the check on a host with these ports.
 std::string withPorts(const HostCheck& check, const char* taken, const char* closed)
 {
