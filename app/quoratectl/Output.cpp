@@ -6,6 +6,7 @@
 #include "core/base/Log.h"
 #include "core/base/VisibleText.h"
 #include "core/log/Streams.h"
+#include "core/metering/Reading.h"
 #include "core/os/Os.h"
 
 #include <QHash>
@@ -52,25 +53,18 @@ Text commandFor(const Error& error)
         {QStringLiteral("ambiguous-column-zone"), "--column-zone NAME"},
         {QStringLiteral("ambiguous-duration-unit"), "--duration-unit ms|s|min|h|d"},
         {QStringLiteral("ambiguous-decimal"), "--decimal point|comma"},
-        {QStringLiteral("counted-twice"), "--replace"},
-        {QStringLiteral("overlaps-other-file"), "--zone NAME"},
-        {QStringLiteral("no-date"), "--date YYYY-MM-DD"},
+        {QStringLiteral("counted-twice"), "--zone NAME"},
         {QStringLiteral("no-columns"), "--column start=NAME --column end=NAME"},
     };
     const char* command = commands.value(error.code);
+    // These two share their codes with errors that have another remedy.
+    if (error.cure == metering::undatedLog().cure) {
+        command = "--date YYYY-MM-DD";
+    } else if (error.cure == metering::replacementCure()) {
+        command = "--replace";
+    }
     return command != nullptr ? Text::tr("On the command line: %1").arg(QLatin1String(command))
                               : Text();
-}
-
-/// Some errors are reported with the code of a related one, though its option does not help.
-Error published(Error error)
-{
-    if (error.code == QLatin1String("undated-lmstat")) {
-        error.code = QStringLiteral("no-date");
-    } else if (error.code == QLatin1String("overlaps-other-file")) {
-        error.code = QStringLiteral("counted-twice");
-    }
-    return error;
 }
 
 /// Gives each of many findings of the checks a line of its own, and their remedy too.
@@ -151,7 +145,7 @@ void reportError(const Error& error, const Text& lead)
     log::failure(error.code == QLatin1String("usage") ? makeError(error.kind, error.code, {})
                                                       : error);
     const Text line =
-        Text::join({lead, Text::join({describe(published(error)), commandFor(error)}, ". ")}, "");
+        Text::join({lead, Text::join({describe(error), commandFor(error)}, ". ")}, "");
     if (error.code != QLatin1String("checks-failed")) {
         printError(line);
         return;
@@ -162,7 +156,7 @@ void reportError(const Error& error, const Text& lead)
 void sayError(const Error& error, bool json)
 {
     if (json) {
-        printJson({{QStringLiteral("error"), toJson(published(error))}});
+        printJson({{QStringLiteral("error"), toJson(error)}});
     }
     reportError(error, QStringLiteral("quoratectl: "));
 }

@@ -10,10 +10,8 @@
 namespace quorate {
 namespace {
 
-/// A longer record is compressed. It has a format of its own, so that 0.5 says why it cannot read
-/// it.
+/// A longer record is compressed.
 constexpr qsizetype kPlainRecordBytesMax = 256LL * 1024;
-constexpr int kPackedRecordFormat = 2;
 
 QString recordedText(const QString& text) { return visibleText(text.left(kRecordTextMax)); }
 
@@ -103,19 +101,12 @@ bool isPlainRunId(const QString& id)
 
 QJsonObject toJson(const RunRecord& record)
 {
-    QJsonObject object = packedJson(plainRecordJson(record), kPlainRecordBytesMax);
-    if (isPacked(object)) {
-        object[u"format"] = kPackedRecordFormat;
-    }
-    return object;
+    return packedJson(plainRecordJson(record), kPlainRecordBytesMax);
 }
 
 Result<RunRecord> runRecordFrom(const QByteArray& json)
 {
-    auto object = parseJsonObject(json, {.bytesMax = kRecordBytesMax});
-    if (object && object->value(u"format") == kPackedRecordFormat) {
-        object = unpackedJson(*object);
-    }
+    const auto object = parseJsonObject(json, {.bytesMax = kRecordBytesMax}).and_then(unpackedJson);
     if (!object) {
         return fail(object.error());
     }

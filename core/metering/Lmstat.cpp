@@ -77,7 +77,7 @@ public:
         endList();
         if (!m_hasDate && (m_hasFeature || m_into.reading().unreadable == 0)) {
             return fail(
-                ErrorKind::Validation, QStringLiteral("undated-lmstat"),
+                ErrorKind::Validation, QStringLiteral("no-date"),
                 Text::tr("The lmstat output has no \"status on\" line, so its date is unknown"),
                 Text::tr("Import the complete output of lmstat, including its first lines"));
         }

@@ -138,6 +138,13 @@ Result<void> readAnyFile(QIODevice& device, const ReadOptions& options, Reading&
 
 } // namespace
 
+Text replacementCure()
+{
+    return Text::tr(
+        "To avoid counting its usage twice, import it with the earlier settings. If those "
+        "were wrong, replace the earlier import");
+}
+
 Error undatedLog()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("no-date"),

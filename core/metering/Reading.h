@@ -138,6 +138,8 @@ struct ReadOptions {
 [[nodiscard]] Result<Reading> readUsage(QIODevice& device, const ReadOptions& options);
 /// The "no-date" error that ReadOptions::firstDay resolves.
 [[nodiscard]] Error undatedLog();
+/// The remedy of the "counted-twice" error that replacing an import resolves.
+[[nodiscard]] Text replacementCure();
 
 /// A preview of a table before import.
 struct Preview {

@@ -105,8 +105,7 @@ q_facts() { # MARKER SYSTEM
   printf '\n%s:.machine\n%s' "$1" "${q_machine-}"
   printf '\n%s:.boot\n%s\n%s:.host\n%s\n%s:.staged\n' "$1" "$q_boot" "$1" "$q_host" "$1"
   for q_dir in "$QUORATE_DIR"/packages/*; do
-    # Release 0.3 named no system.
-    { read -r q_line && { read -r q_system || q_system=$2; }; } 2>/dev/null <"$q_dir/.staged" || continue
+    { read -r q_line && read -r q_system; } 2>/dev/null <"$q_dir/.staged" || continue
     [ "$q_system" = "$2" ] || continue
     while read -r _ q_name; do [ -f "$q_dir/$q_name" ] || q_line=; done <"$q_dir/.sha256sums"
     printf '%s\n' "$q_line"

@@ -78,15 +78,6 @@ TEST_F(NodeAdminLook, IsOneQuestion)
     EXPECT_EQ(asked(), QByteArrayList({"/session", "/cluster?include=node"}));
 }
 
-TEST_F(NodeAdminLook, AsksTwiceWhereTheNodeIsLeftOut)
-{
-    answer({});
-    const auto seen = look();
-    ASSERT_TRUE(seen.has_value()) << describe(seen.error()).english().toStdString();
-    EXPECT_EQ(seen->self.version.toString(), QStringLiteral("14.1.0"));
-    EXPECT_EQ(asked(), QByteArrayList({"/session", "/cluster?include=node", "/node"}));
-}
-
 TEST_F(NodeAdminLook, ALeaseEndsByOurClockWhateverTheNodesSays)
 {
     m_server.onRequest([](const FakeRequest& request, QSslSocket* socket) {

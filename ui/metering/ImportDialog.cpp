@@ -473,7 +473,7 @@ void ImportDialog::showProblems()
         m_notice->setNotice(Glyph::Ring, Tone::Accent,
                             tr("Select the columns that contain the start and end of each session. "
                                "Quorate remembers your choice for files with the same header."));
-    } else if (const bool isUndated = why.code == QLatin1String("no-date");
+    } else if (const bool isUndated = why.cure == metering::undatedLog().cure;
                isUndated || why.code.startsWith(QLatin1String("ambiguous-"))) {
         m_options->setRowVisible(m_firstDay, isUndated || !m_firstDay->isHidden());
         m_notice->setNotice(Glyph::Ring, Tone::Accent,
@@ -485,8 +485,7 @@ void ImportDialog::showProblems()
 
 void showImportError(NoticeBar& notice, const Error& error)
 {
-    if (error.code == QLatin1String("overlaps-other-file")
-        || error.code == QLatin1String("counted-twice")) {
+    if (error.code == QLatin1String("counted-twice")) {
         notice.setNotice(Glyph::Cross, Tone::Bad,
                          visibleText(Text::sentences({error.message, error.cure}).translated()));
     } else {

@@ -36,10 +36,8 @@ Text filesReadIn(const QString& zone, std::vector<PastImport> imports, const Pas
 Result<bool> addEarlier(FileImport& import, QFile& file, const ImportMemory& memory,
                         bool isReplacement)
 {
-    const Error refusal = makeError(
-        ErrorKind::Validation, QStringLiteral("counted-twice"), memory.repeatText(import.file),
-        Text::tr("To avoid counting its usage twice, import it with the earlier settings. If those "
-                 "were wrong, replace the earlier import"));
+    const Error refusal = makeError(ErrorKind::Validation, QStringLiteral("counted-twice"),
+                                    memory.repeatText(import.file), metering::replacementCure());
     bool isCompared = true;
     for (const PastImport& past : memory.conflictsWith(import.file)) {
         if (!isReplacement && past.differsOnlyInSheets(import.file)) {
@@ -98,7 +96,7 @@ Error overlapError(const ImportMemory& memory, const PastImport& other)
 {
     const QString zone = other.options().zone.name(); // UTC, if the stored name is no time zone
     return makeError(
-        ErrorKind::Validation, QStringLiteral("overlaps-other-file"),
+        ErrorKind::Validation, QStringLiteral("counted-twice"),
         Text::tr("Some rows of this file were already imported with another time zone (%1), which "
                  "was used for %2")
             .arg(zone, filesReadIn(other.zone(), memory.imports, other)),

@@ -28,13 +28,13 @@ struct ImportedFile {
 [[nodiscard]] TextList endTimeNotes(const metering::Reading& reading, qint64 now);
 /// Reads a file of usage, with the column mappings that the store remembers, and stores it.
 /// Fails with "counted-twice" if an earlier import of this file read its rows differently and is
-/// not replaced, and with "overlaps-other-file" if another file had them in another time zone.
+/// not replaced, or if another file had them in another time zone.
 [[nodiscard]] Result<ImportedFile> importFile(UsageStore& store, const QString& path,
                                               metering::ReadOptions options,
                                               UsageUndo* undo = nullptr,
                                               qint64 now = metering::kNever);
 
-/// Fails with "overlaps-other-file" if rows in the preview of `file` were imported in another time
+/// Fails with "counted-twice" if rows in the preview of `file` were imported in another time
 /// zone. Writes nothing. A log that is longer than a table's preview is not checked.
 [[nodiscard]] Result<void> checkPreview(UsageStore& store, const PastImport& file,
                                         const metering::Reading& preview);

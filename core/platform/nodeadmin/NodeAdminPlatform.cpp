@@ -43,29 +43,19 @@ Result<Observation> joinObservation(const NodeClientPtr& node, const QJsonObject
     return observation;
 }
 
-/// Fetches node and cluster state in one request, so that they are consistent. Older nodes ignore
-/// `include` and need a second request for their own state.
+/// Fetches node and cluster state in one request, so that they are consistent.
 Async<Observation> observeNode(std::shared_ptr<Nodes> nodes, NodeClientPtr node,
                                std::stop_token stop)
 {
-    const auto join = [nodes, node](const QJsonObject& self, const QJsonObject& cluster) {
-        nodes->answered(node);
-        auto joined = joinObservation(node, self, cluster, nodes->clock().now());
-        if (joined) {
-            nodes->learnMembers(joined->cluster);
-        }
-        return joined;
-    };
-    return andThen(node->getJson(QStringLiteral("/cluster?include=node"), stop),
-                   [node, join, stop](QJsonObject cluster) -> Async<Observation> {
-                       const QJsonValue self = cluster.value(QStringLiteral("node"));
-                       if (!self.isUndefined()) {
-                           return ready(join(self.toObject(), cluster));
+    return andThen(node->getJson(QStringLiteral("/cluster?include=node"), std::move(stop)),
+                   [nodes, node](const QJsonObject& cluster) {
+                       nodes->answered(node);
+                       auto joined = joinObservation(node, cluster[u"node"].toObject(), cluster,
+                                                     nodes->clock().now());
+                       if (joined) {
+                           nodes->learnMembers(joined->cluster);
                        }
-                       return andThen(node->getJson(QStringLiteral("/node"), stop),
-                                      [join, cluster](const QJsonObject& asked) {
-                                          return join(asked, cluster);
-                                      });
+                       return joined;
                    });
 }
 

@@ -125,17 +125,8 @@ Async<std::vector<CertificatePair>> NodeCertificates::certificatePairs(std::stop
             return node->send(node->request("GET", kPath), stop);
         }),
         [out](const Result<net::HttpResponse>& answer) {
-            if (!answer) {
-                Error error = answer.error();
-                if (error.kind == ErrorKind::NotFound) { // the node's software is too old
-                    error.kind = ErrorKind::Validation;
-                    error.code = QStringLiteral("not-offered");
-                }
-                out.resolve(fail(std::move(error)));
-                return;
-            }
-            out.resolve(
-                pairFrom(*answer).map([](CertificatePair pair) { return Pairs{std::move(pair)}; }));
+            out.resolve(answer.and_then(pairFrom).map(
+                [](CertificatePair pair) { return Pairs{std::move(pair)}; }));
         });
     return out.future();
 }

@@ -152,20 +152,11 @@ ProductsApi::trusted(NodeId node, std::stop_token stop)
         return ready<List>(fail(client.error()));
     }
     const QString path = kTrusted + QStringLiteral("?limit=%1").arg(kActivationsMax);
-    Resolver<List> out;
-    detail::onAnswer<QJsonObject>(
-        (*client)->getJson(path, std::move(stop)),
-        [out, label = (*client)->label()](const Result<QJsonObject>& object) {
-            if (!object) { // NotFound: the node's software does not support this request
-                out.resolve(object.error().kind == ErrorKind::NotFound ? Result<List>(List())
-                                                                       : fail(object.error()));
-                return;
-            }
-            auto list = decodeTrusted(*object);
-            out.resolve(list ? Result<List>(*std::move(list))
-                             : fail(list.error().withContext(label)));
-        });
-    return out.future();
+    return andThen((*client)->getJson(path, std::move(stop)),
+                   [label = (*client)->label()](const QJsonObject& object) {
+                       return decodeTrusted(object).map_error(
+                           [&label](const Error& error) { return error.withContext(label); });
+                   });
 }
 
 Async<bool> ProductsApi::trust(NodeId node, std::vector<product::TrustedCertificate> more,

@@ -160,10 +160,6 @@ TEST_F(NodeJobs, APackageIsStagedOnlyForItsOwnSystem)
     ASSERT_TRUE(waitFor(open()->stage(file, {a}, {}, {})).has_value());
     const auto other = open(definitionText().replace("id: x", "id: other"));
     EXPECT_TRUE(waitFor(other->observe(a, {})).value().self.stagedPackages.empty());
-
-    const QByteArray record = stagedPath(file, ".staged");
-    write(record.constData(), read(record.constData()).split('\n').first() + '\n'); // as in 0.3
-    EXPECT_EQ(waitFor(other->observe(a, {})).value().self.stagedPackages.size(), 1U);
 }
 
 TEST_F(NodeJobs, APackageIsCheckedWhenStagedAndAgainBeforeItIsUsed)

@@ -275,7 +275,9 @@ TEST(LargeRecord, ThatOfAThousandNodesFitsAndReadsBack)
     const QByteArray json = QJsonDocument(toJson(record)).toJson(QJsonDocument::Compact);
     EXPECT_LT(json.size(), kRecordBytesMax / 2);
     EXPECT_TRUE(runRecordFrom(json) == record);
-    EXPECT_GT(toJson(record)[u"format"].toInt(), RunRecord::kFormat);
+    QJsonObject released = toJson(record);
+    released[u"format"] = 2; // as 0.6 stored it
+    EXPECT_TRUE(runRecordFrom(QJsonDocument(released).toJson()) == record);
     EXPECT_EQ(toJson(RunRecord{})[u"format"].toInt(), RunRecord::kFormat);
 }
 
