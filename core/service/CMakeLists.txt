@@ -103,6 +103,7 @@ quorate_library(NAME service
     cluster/KeptPassword.cpp
     cluster/KnownClusters.cpp
     cluster/MergedChecks.cpp
+    cluster/RunHold.cpp
     cluster/SecretSettings.cpp
     cluster/SshAliases.cpp
     cluster/StatusWords.cpp

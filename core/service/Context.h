@@ -5,6 +5,7 @@
 #include "core/net/TrustStore.h"
 #include "core/platform/Registration.h"
 #include "core/secret/SecretStore.h"
+#include "core/service/cluster/RunHold.h"
 #include "core/store/Store.h"
 
 #include <functional>
@@ -44,6 +45,8 @@ struct Context {
     /// The node that comes back if the cluster's run is cancelled. Called only while `hasActiveRun`
     /// is true. Set by the run service.
     std::function<std::optional<NodeId>(const ClusterId&)> backByCancel{};
+    /// Of the cluster's unfinished run on this computer. Set by the run service.
+    std::function<RunHold(const ClusterId&)> ownHold{};
     Prompter prompter{}; ///< empty: nobody can be asked
     /// Values of secret settings, by id or by keychain entry, that take precedence over the
     /// keychain.

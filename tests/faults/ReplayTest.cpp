@@ -85,6 +85,20 @@ protected:
         EXPECT_EQ(first.procedure.value, state[u"procedure"].toString());
     }
 
+    /// Advice that has a procedure or comes from the definition changes something.
+    [[nodiscard]] std::vector<WayOut> repairsFor(const ClusterStatus& status,
+                                                 const RunHold& hold) const
+    {
+        systems::Definition bare = *definition;
+        bare.recovery.clear();
+        const std::vector<WayOut> standard = adviceFor(status, bare);
+        std::vector<WayOut> advice = adviceFor(status, *definition, hold);
+        std::erase_if(advice, [&standard](const WayOut& way) {
+            return way.procedure.isEmpty() && std::ranges::count(standard, way) > 0;
+        });
+        return advice;
+    }
+
     QString system = test::text(GetParam().first);
     systems::DefinitionPtr definition =
         systems::readDefinition(u":/quorate/systems/"_s + system).value();
@@ -100,6 +114,35 @@ TEST_P(FaultReplay, TheVerdictAgreesWithTheClientAndTheAdviceIsTheOneThatWorked)
     for (const QByteArray& state : states) {
         expectAsRecorded(QJsonDocument::fromJson(state).object());
     }
+}
+
+TEST_P(FaultReplay, NoRepairIsAdvisedForWhatARunHasStoppedExceptInASplitBrain)
+{
+    QFile file(test::sourcePath(u"tests/faults/recorded/%1.jsonl"_s.arg(system)));
+    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    std::size_t withheld = 0;
+    for (const QByteArray& line : file.readAll().trimmed().split('\n')) {
+        const QJsonObject state = QJsonDocument::fromJson(line).object();
+        SCOPED_TRACE(state[u"state"].toString().toStdString());
+        const ClusterStatus status = statusOf(state[u"hosts"].toObject());
+        const std::vector<WayOut> usual = repairsFor(status, {});
+        if (hasProblem(status.assessment, quorum::kTwoOwners)) {
+            EXPECT_TRUE(repairsFor(status, {.isOutage = true}) == usual);
+            continue;
+        }
+        withheld += usual.size();
+        EXPECT_THAT(repairsFor(status, {.isOutage = true}), testing::IsEmpty());
+        for (const NodeRecord& node : status.snapshot->nodes) {
+            for (const RunHold& hold :
+                 {RunHold{.nodesOut = {node.id}}, RunHold{.nodeInWork = node.id}}) {
+                for (const WayOut& way : repairsFor(status, hold)) {
+                    EXPECT_EQ(std::ranges::count(way.cause.nodes, node.id), 0)
+                        << way.title.english().toStdString();
+                }
+            }
+        }
+    }
+    EXPECT_GT(withheld, 0U);
 }
 
 INSTANTIATE_TEST_SUITE_P(Systems, FaultReplay,

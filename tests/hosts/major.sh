@@ -375,6 +375,7 @@ kill_driver_at() { # event
   ctl_kill
   ctl status || true
   expect_output 'The run was interrupted'
+  expect_no_match "advice that undoes the run" -E 'patronictl.* resume|member reinitialise|recover patroni-' "$output"
   release_step "$1"
 }
 

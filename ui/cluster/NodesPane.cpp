@@ -128,6 +128,9 @@ std::vector<KeyValueItem> factsOf(const service::ClusterStatus& status, const No
                          NodesPane::tr("cordoned, accepts no new work"), TextStyle::Body,
                          Tone::Warn, Glyph::Triangle});
     }
+    if (const Text held = status.hold.sentenceOn({record.id}); !held.isEmpty()) {
+        items.push_back({NodesPane::tr("Maintenance"), held.translated()});
+    }
     if (self.updatesAvailable || self.rebootNeeded) { // some platforms report neither
         addUpdates(items, self);
     }

@@ -139,6 +139,10 @@ QString captionOf(const service::ClusterStatus& status, TimePoint now)
                    ? QObject::tr("single node")
                    : QObject::tr("tolerates %1").arg(status.assessment.margin);
     case quorum::ClusterState::AtRisk:
+        if (const auto& problems = status.assessment.service.problems;
+            !problems.empty() && status.hold.hasCaused(problems.front())) {
+            return QObject::tr("in maintenance");
+        }
         return isOfQuorum && status.assessment.service.headline.isEmpty() ? QObject::tr("at risk")
                                                                           : QObject::tr("degraded");
     case quorum::ClusterState::Lost:

@@ -80,11 +80,14 @@ void CleanupPage::refresh()
 {
     std::vector<AttentionItem> items;
     for (const CleanupTask& task : cleanupTasks(m_context)) {
-        const QString name = clusterName(
-            m_context.clusters, m_context.clusters.service(task.cluster)->status()->identity);
+        const service::StatusPtr status = m_context.clusters.service(task.cluster)->status();
+        const QString name = clusterName(m_context.clusters, status->identity);
+        const Text title = !task.run.isEmpty() && task.run == status->hold.run
+                               ? Text::sentences({task.title, service::leaveCleanupText()})
+                               : task.title;
         items.push_back({.id = QString::number(items.size()) + u' ' + task.run.value,
                          .glyph = Glyph::Flag,
-                         .text = Text::layout("%1: %2").arg(name, task.title).translated(),
+                         .text = Text::layout("%1: %2").arg(name, title).translated(),
                          .action = task.run.value.isEmpty() ? QString() : tr("Open run")});
     }
     m_list->setItems(items);

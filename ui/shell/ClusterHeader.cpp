@@ -116,11 +116,14 @@ void ClusterHeader::refreshNotice(const service::ClusterStatus& status)
     if (!debts.isEmpty()) {
         // Obligations can stay open for a long time, so they must not hide the read-only notice.
         constexpr qsizetype kTasksNamedMax = 2;
-        const QString open =
+        QString open =
             debts.size() > kTasksNamedMax
                 ? tr("%1 cleanup tasks are pending. They are listed under Pending cleanup.")
                       .arg(debts.size())
                 : tr("Pending cleanup: %1").arg(Text::join(debts, ", ").translated());
+        if (!status.hold.tasks.isEmpty()) {
+            open = Text::sentences({open, service::leaveCleanupText()}).translated();
+        }
         m_notice->setNotice(Glyph::Flag, Tone::Warn,
                             status.readOnly ? open + QLatin1Char('\n') + readOnly : open);
     } else if (status.readOnly) {

@@ -200,6 +200,9 @@ void sayRun(Session& session)
             print(Text::tr("Pending cleanup: %1").arg(title));
         }
     }
+    if (view->phase == run::RunPhase::Paused && !service::openTitles(*view).isEmpty()) {
+        print(service::leaveCleanupText());
+    }
     printRunSteps(*view);
     if (const run::StepView* step = run::currentStep(*view);
         step != nullptr && !step->output.isEmpty()) {

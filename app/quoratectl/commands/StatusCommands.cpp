@@ -79,7 +79,7 @@ TextList nodeRow(const NodeRecord& record, const service::ClusterStatus& status,
         roles.prepend(kind);
     }
     Text role = roles.isEmpty() ? Text::layout("-") : Text::join(roles, ", ");
-    Text note = noteOf(record, verdict);
+    Text note = Text::join({noteOf(record, verdict), status.hold.sentenceOn({record.id})}, ". ");
     const quorum::Standing standing = quorum::standingOf(*status.snapshot, assessment, record);
     if (standing == quorum::Standing::NotMember) {
         role = Text::layout("-");
@@ -96,7 +96,8 @@ TextList nodeRow(const NodeRecord& record, const service::ClusterStatus& status,
 }
 
 /// A worker cannot be queried directly, so its row shows the cluster's view of it.
-TextList workerRow(const PeerView& view, TimePoint seenAt, TimePoint now)
+TextList workerRow(const PeerView& view, const service::RunHold& hold, TimePoint seenAt,
+                   TimePoint now)
 {
     return {view.name,
             quorum::labelOfWorker(view).name,
@@ -104,7 +105,7 @@ TextList workerRow(const PeerView& view, TimePoint seenAt, TimePoint now)
             view.version ? view.version->toString() : QStringLiteral("-"),
             view.address.isEmpty() ? QStringLiteral("-") : view.address,
             toDurationText(now - seenAt),
-            troublesOf(view)};
+            Text::join({troublesOf(view), hold.sentenceOn({view.id})}, ". ")};
 }
 
 void printNodes(const service::ClusterStatus& status, TimePoint now)
@@ -113,8 +114,9 @@ void printNodes(const service::ClusterStatus& status, TimePoint now)
     std::vector<TextList> rows;
     for (const NodeRecord& record : status.snapshot->nodes) {
         const PeerView* worker = workers.views[rows.size()];
-        rows.push_back(worker != nullptr ? workerRow(*worker, workers.by->observedAt, now)
-                                         : nodeRow(record, status, now));
+        rows.push_back(worker != nullptr
+                           ? workerRow(*worker, status.hold, workers.by->observedAt, now)
+                           : nodeRow(record, status, now));
     }
     printTable({Text::tr("NODE"), Text::tr("STATE"), Text::tr("ROLE"), Text::tr("VERSION"),
                 Text::tr("ADDRESS"), Text::tr("LAST RESPONSE"), Text::tr("NOTE")},

@@ -117,6 +117,7 @@ bool isPlannedTrouble(const ClusterService& service, const RunService& runs, Tim
     const auto plan = isWorking ? runs.planOf(*active) : std::nullopt;
     return std::ranges::all_of(problems, [&](const quorum::Problem& problem) {
         if (problem.id == quorum::kNotReady
+            || (!problem.isOutage && status->hold.hasCaused(problem))
             || (plan && plan->policy.repairs.contains(problem.id))) {
             return true;
         }

@@ -9,6 +9,7 @@
 #include "core/procedure/check/Inspection.h"
 #include "core/quorum/Quorum.h"
 #include "core/service/cluster/Change.h"
+#include "core/service/cluster/RunHold.h"
 #include "core/store/Store.h"
 
 #include <QObject>
@@ -50,6 +51,7 @@ struct ClusterStatus {
     std::optional<Error>
         etcdError{}; ///< why etcd is not queried although a certificate was supplied
     std::vector<OtherRunPtr> otherRuns{}; ///< see team/OtherRuns.h; unfinished ones first
+    RunHold hold{};
     bool operator==(const ClusterStatus&) const = default;
 };
 using StatusPtr = std::shared_ptr<const ClusterStatus>;

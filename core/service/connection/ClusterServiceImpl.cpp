@@ -8,6 +8,7 @@
 #include "core/quorum/Service.h"
 #include "core/service/cluster/KeptPassword.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/service/team/OtherRuns.h"
 
 #include <QPointer>
 
@@ -36,6 +37,15 @@ void explainMembers(quorum::Assessment& assessment, const Text& change)
                                Text::tr("Quorum is not verified until this has finished. Keep the "
                                         "other nodes in service.")};
     }
+}
+
+/// A colleague who has taken over our run knows more than its journal here.
+RunHold holdOn(const ClusterStatus& status, const Context& context)
+{
+    if (const OtherRunPtr other = otherRunUnderWay(status)) {
+        return other->hold();
+    }
+    return context.ownHold ? context.ownHold(status.identity.id) : RunHold();
 }
 
 /// Of two owners, the one that is not ready has lost its claim, and must not be shown as the
@@ -236,6 +246,8 @@ void ClusterServiceImpl::publish()
     status->etcdError = m_link.etcdError();
     status->lease = m_lease && m_lease->expiresAt > now ? m_lease : std::nullopt;
     m_others.addTo(*status);
+    status->hold = holdOn(*status, m_context);
+    attributeProblems(status->assessment, status->hold);
     keepHistory(*status);
     status->history = m_history.points();
     m_status = std::move(status);

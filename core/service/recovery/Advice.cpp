@@ -116,6 +116,30 @@ WayOut adviceOn(const Cause& cause, const systems::Remedy& remedy,
             .cause = cause};
 }
 
+/// The causes that are left for a remedy that changes something. No run wants two owners.
+std::map<QString, Cause> causesBeside(const RunHold& hold, std::map<QString, Cause> found,
+                                      const quorum::Assessment& now)
+{
+    if (hasProblem(now, quorum::kTwoOwners)) {
+        return found;
+    }
+    const bool holdsCluster =
+        hold.isOutage || std::ranges::any_of(now.service.problems, [&hold](const auto& problem) {
+            return hold.hasCaused(problem);
+        });
+    const auto isHeld = [&hold](const NodeId& node) {
+        return hold.hasTakenOut(node) || node == hold.nodeInWork;
+    };
+    std::map<QString, Cause> left;
+    for (auto& [id, cause] : found) {
+        const bool isOnlyOfHeld = std::erase_if(cause.nodes, isHeld) > 0 && cause.nodes.empty();
+        if (!holdsCluster && !isOnlyOfHeld) {
+            left.emplace(id, cause);
+        }
+    }
+    return left;
+}
+
 } // namespace
 
 std::optional<NodeId> damagedMemberOf(const WayOut& way)
@@ -131,29 +155,37 @@ ProcedureId startProcedureOf(const SystemKind& system)
     return ProcedureId{system.id + QLatin1String("-start")};
 }
 
-std::vector<WayOut> adviceFor(const ClusterStatus& status, const systems::Definition& definition)
+std::vector<WayOut> adviceFor(const ClusterStatus& status, const systems::Definition& definition,
+                              const RunHold& hold)
 {
     const std::map<QString, Cause> found = causesIn(status);
+    const std::map<QString, Cause> beside = causesBeside(hold, found, status.assessment);
     const auto isPresent = [&found](const QString& id) { return found.contains(id); };
-    std::vector<systems::Remedy> remedies = definition.recovery;
-    const bool isDataDamaged =
-        std::ranges::any_of(found, [](const auto& each) { return isDamageToData(each.first); });
-    std::ranges::copy_if(standardRemedies(startProcedureOf(status.identity.system), isDataDamaged),
-                         std::back_inserter(remedies), [&](const systems::Remedy& standard) {
-                             return standard.procedure.isEmpty()
-                                    || std::ranges::count(definition.recovery, standard.procedure,
-                                                          &systems::Remedy::procedure)
-                                           == 0;
-                         });
     std::multimap<AdviceRank, WayOut> ranked;
-    for (const systems::Remedy& remedy : remedies) {
+    const auto consider = [&](const systems::Remedy& remedy, const std::map<QString, Cause>& open) {
         const QStringList when = remedy.when.isEmpty() ? QStringList(causes::kDown) : remedy.when;
-        const auto id = std::ranges::find_if(when, isPresent);
+        const auto id = std::ranges::find_if(
+            when, [&open](const QString& each) { return open.contains(each); });
         if (id != when.end() && std::ranges::all_of(remedy.onlyIf, isPresent)) {
-            const Cause& cause = found.at(*id);
+            const Cause& cause = open.at(*id);
             ranked.emplace(remedy.isUrgent ? AdviceRank::Urgent
                                            : rankOfCause(cause, *status.snapshot),
                            adviceOn(cause, remedy, found));
+        }
+    };
+    for (const systems::Remedy& remedy : definition.recovery) {
+        consider(remedy, beside);
+    }
+    const bool isDataDamaged =
+        std::ranges::any_of(found, [](const auto& each) { return isDamageToData(each.first); });
+    for (const systems::Remedy& standard :
+         standardRemedies(startProcedureOf(status.identity.system), isDataDamaged)) {
+        if (standard.procedure.isEmpty()) { // such as a full disk, which may be why a run stopped
+            consider(standard, found);
+        } else if (std::ranges::count(definition.recovery, standard.procedure,
+                                      &systems::Remedy::procedure)
+                   == 0) {
+            consider(standard, beside);
         }
     }
     std::vector<WayOut> list;

@@ -29,8 +29,9 @@ struct WayOut {
 [[nodiscard]] ProcedureId startProcedureOf(const SystemKind& system);
 
 /// The definition's remedies and those of every system, the best first. Pure, so `start` is
-/// left to `waysOut`, which knows the procedures.
+/// left to `waysOut`, which knows the procedures. None would undo or disturb what `hold` has.
 [[nodiscard]] std::vector<WayOut> adviceFor(const ClusterStatus& status,
-                                            const systems::Definition& definition);
+                                            const systems::Definition& definition,
+                                            const RunHold& hold = {});
 
 } // namespace quorate::service

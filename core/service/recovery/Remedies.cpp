@@ -47,11 +47,11 @@ std::vector<WayOut> waysOut(ClusterService& cluster, const UpgradeService& upgra
     if (!definition || hasMovingRun(runs, status->identity.id) || isTakingVoterAway(cluster)) {
         return {};
     }
-    std::vector<WayOut> advice = adviceFor(*status, *definition);
     const OtherRunPtr other = otherRunUnderWay(*status);
-    if (advice.empty() || (other && !other->needsPerson())) {
+    if (adviceFor(*status, *definition).empty() || (other && !other->needsPerson())) {
         return {};
     }
+    std::vector<WayOut> advice = adviceFor(*status, *definition, status->hold);
     const ProcedureId start = startProcedureOf(status->identity.system);
     std::vector<WayOut> ways;
     if (runs.activeRun(status->identity.id) || other) {

@@ -30,6 +30,7 @@ Text absenteesText(const ClusterStatus& status, const RunViewPtr& active)
     QStringList planned;
     QStringList notReady;
     QStringList silent;
+    std::vector<NodeId> unplannedNodes;
     for (const quorum::VoterVerdict& voter : status.assessment.verdicts) {
         if (voter.state == quorum::VoterState::Ready) {
             continue;
@@ -39,7 +40,12 @@ Text absenteesText(const ClusterStatus& status, const RunViewPtr& active)
             node != nullptr && node->isReachable() && voter.reason != quorum::VoterReason::Stale
                 ? notReady
                 : silent;
-        (isOutAsPlanned(active, voter.node) ? planned : unplanned).append(voter.name);
+        if (isOutAsPlanned(active, voter.node)) {
+            planned.append(voter.name);
+        } else {
+            unplanned.append(voter.name);
+            unplannedNodes.push_back(voter.node);
+        }
     }
     const auto about = [](const QStringList& names, const Text& text) {
         return names.isEmpty() ? Text() : text.arg(Text::list(names));
@@ -47,6 +53,7 @@ Text absenteesText(const ClusterStatus& status, const RunViewPtr& active)
     return Text::sentences(
         {about(silent, Text::tr("%1 are not responding", "%1 is not responding", silent.size())),
          about(notReady, Text::tr("%1 are not ready", "%1 is not ready", notReady.size())),
+         status.hold.sentenceOn(unplannedNodes),
          about(planned,
                Text::tr("%1 are offline (planned)", "%1 is offline (planned)", planned.size()))});
 }

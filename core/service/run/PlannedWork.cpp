@@ -25,6 +25,22 @@ bool isInPlannedOutage(const ClusterStatus& status, const RunViewPtr& active)
     return !out.empty() && (other->record.isOutage || std::ranges::any_of(out, isOnlyVoter));
 }
 
+RunHold holdOf(const run::RunView& view)
+{
+    RunHold hold{.run = view.id, .nodesOut = view.nodesDown, .isOutage = !view.nodesDown.empty()};
+    std::ranges::copy_if(run::nodesOutOf(view), std::back_inserter(hold.nodesOut),
+                         [&hold](const NodeId& node) { return !hold.hasTakenOut(node); });
+    if (const run::StepView* step = run::currentStep(view); step != nullptr && step->attempts > 0) {
+        hold.nodeInWork = step->node.value_or(NodeId{});
+    }
+    for (const run::ObligationView& task : view.obligations) {
+        if (task.isOpen()) {
+            hold.tasks.append(task.id);
+        }
+    }
+    return hold;
+}
+
 TextList obligationsLeftOver(const std::vector<RunSummaryPtr>& newestFirst,
                              const ClusterId& cluster)
 {

@@ -9,6 +9,7 @@
 #include "core/service/change/Inspect.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/plan/UpgradeServiceImpl.h"
+#include "core/service/run/PlannedWork.h"
 #include "core/service/run/RunActivity.h"
 #include "core/service/run/RunForwarding.h"
 #include "core/service/run/Runner.h"
@@ -116,6 +117,11 @@ RunServiceImpl::RunServiceImpl(Context& context, ClusterRegistryImpl& registry, 
         const auto active = activeRun(cluster);
         return active ? service::backByCancel(view(*active)) : std::nullopt;
     };
+    m_context.ownHold = [this](const ClusterId& cluster) {
+        const auto active = activeRun(cluster);
+        const RunViewPtr shown = active ? view(*active) : nullptr;
+        return shown ? holdOf(*shown) : RunHold();
+    };
     m_commands.setInterval(kCommandsInterval);
     m_elsewhere.setInterval(kElsewhereInterval);
     m_elsewhere.setTimerType(Qt::VeryCoarseTimer);
@@ -136,6 +142,7 @@ RunServiceImpl::~RunServiceImpl()
     }
     m_context.hasActiveRun = {};
     m_context.isRunMoving = {};
+    m_context.ownHold = {};
 }
 
 Result<void> RunServiceImpl::give(const RunId& id, run::RunCommand command,

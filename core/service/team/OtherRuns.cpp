@@ -3,6 +3,8 @@
 
 #include "core/quorum/Service.h"
 
+#include <QJsonArray>
+
 #include <array>
 
 namespace quorate::service {
@@ -110,6 +112,24 @@ std::vector<NodeId> OtherRun::nodesOut() const
     return nodes;
 }
 
+RunHold OtherRun::hold() const
+{
+    RunHold held{.run = id(), .isOutage = record.isOutage};
+    for (const NodeId& node : record.nodesOut) {
+        held.nodesOut.push_back(ourName(node));
+    }
+    // The record itself has only the titles of the tasks.
+    for (const QJsonValue task : record.checkpoint[u"cleanup"].toArray()) {
+        if (task[u"openedAt"].isString() && !task[u"closedAt"].isString()) {
+            held.tasks.append(task[u"id"].toString());
+        }
+    }
+    if (record.stepNumber > 0) {
+        held.nodeInWork = ourName(record.steps[std::size_t(record.stepNumber) - 1].node);
+    }
+    return held;
+}
+
 QString toString(OtherRun::State state)
 {
     constexpr std::array kNames{"running",    "stopped", "handed-over", "silent",
@@ -178,7 +198,8 @@ Text OtherRun::detail() const
          rolledBackBy.isEmpty()
              ? Text()
              : Text::tr("The upgrade was rolled back by run %1").arg(rolledBackBy.value),
-         state == State::Running ? Text() : pendingCleanupOf(*this)});
+         state == State::Running ? Text() : pendingCleanupOf(*this),
+         isUnderWay() && needsPerson() && !record.cleanup.isEmpty() ? leaveCleanupText() : Text()});
 }
 
 Text OtherRun::advice() const

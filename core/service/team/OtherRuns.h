@@ -32,6 +32,7 @@ struct OtherRun : platform::StoredRun {
     }
     /// The nodes that are out of service as planned, by our names. None once the run has stopped.
     [[nodiscard]] std::vector<NodeId> nodesOut() const;
+    [[nodiscard]] RunHold hold() const;
     [[nodiscard]] bool isDiscarded() const { return highest.run.isEmpty(); }
     [[nodiscard]] NodeId ourName(const NodeId& theirs) const;
     [[nodiscard]] Text stateText() const; ///< "Running"

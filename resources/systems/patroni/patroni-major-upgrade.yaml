@@ -27,9 +27,9 @@ values:
   - {id: forecast, title: Expected outage}
   - {id: kept-address, title: Address of the kept replica, format: '\S+:[0-9]+'}
 obligations:
-  - {id: paused, title: "Patroni is paused, so it cannot fail over. Resume it with patronictl"}
+  - {id: paused, title: "Patroni is paused, so it cannot fail over"}
   - {id: fenced, title: "The unit's drop-in quorate-major-upgrade.conf may keep Patroni from starting"}
-  - {id: pooler, title: PgBouncer may be paused. Resume it with the signal USR2}
+  - {id: pooler, title: PgBouncer may be paused until it gets the signal USR2}
 kinds: [member, database, delayed, delayed-database]
 steps:
   # The schema may have changed since the rehearsal whose result the operator has seen.

@@ -186,7 +186,7 @@ poll:
                   "store-lost": ($store.reason != null or $leadsWithoutStore or ($status.state != null and $members == []))},
        agree: {"system identifier": {value: $status.database_system_identifier}},
        problems: [(select($leadsWithoutStore) | {id: "store-unreachable", effect: "degraded", text: "Patroni on \($node) cannot use \($settings.dcs), so no node may go offline."}),
-                  (select($status.pause) | {id: "paused", effect: "degraded", text: "Patroni is in maintenance mode, so it cannot fail over. End it with patronictl resume."})],
+                  (select($status.pause) | {id: "paused", effect: "degraded", text: "Patroni is in maintenance mode, so it cannot fail over."})],
        figures: [{title: "Connections", value: $sql.Clients, of: $sql.Limit},
                  {title: "Replication lag", value: (if $leader.name and $status.state == "running" and ($strayed | not) then $lag else null end), unit: "bytes"},
                  {title: "Timeline", value: $status.timeline}],
@@ -514,10 +514,8 @@ preflight:
     severity: warning
 
 recovery:
-  - title: Bring the major upgrade to its end
-    text: >-
-      It has stopped Patroni on {nodes}; do not start it by hand. "quoratectl run resume" continues the run. Before its point of no
-      return, "quoratectl run cancel" brings the former version back instead, and loses no write.
+  - title: Bring the major upgrade or its rollback to its end
+    text: It has stopped Patroni on {nodes}; do not start it by hand. "quoratectl run show" says how the run can go on.
     when: [major-upgrade]
     urgent: true
   - title: Stop PostgreSQL on {nodes}

@@ -31,6 +31,10 @@ quorate_test(NAME service_unit IN service_tests LABEL unit TIMEOUT 1200
     TrustTest.cpp
     WatchLockTest.cpp
   LINKS quorate::fixtures quorate::service quorate::simulate quorate::transport_support)
+quorate_test(NAME run_hold IN integration_tests LABEL integration TIMEOUT 300
+  SOURCES
+    RunHoldTest.cpp
+  PROGRAMS quoratectl)
 quorate_test(NAME old_release IN integration_tests LABEL integration
   SOURCES
     OldAlertsTest.cpp
