@@ -76,7 +76,7 @@ rehearses() {
   expect_equal "the primary's start" "$(ask "$primary" 'select pg_postmaster_start_time()')" "$started"
   on_each "$hosts" '! pg_lsclusters -h | grep ^17'
   exits 1 ctl "${to_17[@]}"
-  expect_output 'rehearsal expects an outage of about [0-9]+ s'
+  expect_output 'rehearsal expects this outage: about [0-9]+ s'
 }
 
 keeps_replica() {

@@ -10,6 +10,7 @@ quorate_test(NAME sim_run IN simulation_tests LABEL sim PLACES 2 TIMEOUT 1500
     MaintenanceTest.cpp
     MutationTest.cpp
     OutageTest.cpp
+    PlanTextsTest.cpp
     RecordedPlanTest.cpp
     SimRuns.cpp
     SimTest.cpp

@@ -153,7 +153,7 @@ ProductsApi::trusted(NodeId node, std::stop_token stop)
     }
     const QString path = kTrusted + QStringLiteral("?limit=%1").arg(kActivationsMax);
     return andThen((*client)->getJson(path, std::move(stop)),
-                   [label = (*client)->label()](const QJsonObject& object) {
+                   [label = (*client)->label()](const QJsonObject& object) -> Result<List> {
                        return decodeTrusted(object).map_error(
                            [&label](const Error& error) { return error.withContext(label); });
                    });

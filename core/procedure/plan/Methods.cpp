@@ -5,6 +5,25 @@
 
 namespace quorate::procedure {
 
+Text withParameters(const Text& text, const Procedure& procedure, const ParameterValues& given)
+{
+    const QStringList names = detail::placeholdersIn(text.english());
+    Text filled = text;
+    for (const ParameterSpec& spec : procedure.parameters) {
+        if (!names.contains(spec.id)) {
+            continue;
+        }
+        if (given.contains(spec.id)) {
+            filled = filled.with(spec.id, given.at(spec.id));
+        } else if (!spec.defaultValue.isEmpty()) {
+            filled = filled.with(spec.id, spec.defaultValue);
+        } else {
+            filled = filled.with(spec.id, Text::tr("not yet known"));
+        }
+    }
+    return filled;
+}
+
 Method describeMethod(const Procedure& procedure, const ClusterSnapshot& snapshot,
                       const std::optional<Package>& package, PlanOptions options)
 {

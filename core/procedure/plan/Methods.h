@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/procedure/Parameters.h"
 #include "core/procedure/plan/Planner.h"
 
 namespace quorate::procedure {
@@ -24,5 +25,10 @@ struct Method {
 /// Plans the procedure to see whether it fits. Parameters that it does not have are ignored.
 [[nodiscard]] Method describeMethod(const Procedure& procedure, const ClusterSnapshot& snapshot,
                                     const std::optional<Package>& package, PlanOptions options);
+
+/// Fills the parameters into the procedure's `userImpact` or `undo`. One that is not given has its
+/// default; without that, the text says that it is not yet known.
+[[nodiscard]] Text withParameters(const Text& text, const Procedure& procedure,
+                                  const ParameterValues& given = {});
 
 } // namespace quorate::procedure

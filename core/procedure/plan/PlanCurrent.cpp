@@ -314,6 +314,16 @@ void detail::takeChoices(PlanOptions& options, const Plan& plan, const Procedure
     }
 }
 
+void detail::takeUnfilledTexts(Plan& now, const Plan& saved, const Procedure& procedure)
+{
+    if (saved.userImpact.english() == procedure.userImpact.english()) {
+        now.userImpact = saved.userImpact;
+    }
+    if (saved.undo.english() == procedure.undo.english()) {
+        now.undo = saved.undo;
+    }
+}
+
 void detail::takeIncidentals(Plan& now, const Plan& recorded)
 {
     Wording(recorded, Origin::SameFile).applyTo(now);
@@ -352,6 +362,7 @@ Result<Plan> judgePlan(const Plan& plan, const Procedure* procedure,
                 .arg(displayName(procedure->system)),
             cureFor(plan));
     }
+    detail::takeUnfilledTexts(*now, plan, *procedure);
     const Origin origin = originOf(plan, *procedure);
     Plan toRun = withCurrentInstructions(plan, *now, origin);
     Wording(plan, origin).applyTo(*now);

@@ -10,6 +10,7 @@
 #include "core/procedure/Words.h"
 #include "core/procedure/plan/HookSteps.h"
 #include "core/procedure/plan/Keeping.h"
+#include "core/procedure/plan/Methods.h"
 #include "core/procedure/plan/NoReturn.h"
 #include "core/procedure/plan/NodeChoices.h"
 #include "core/procedure/plan/Notices.h"
@@ -188,12 +189,8 @@ void copyHead(Plan& plan, const Procedure& procedure, const ClusterSnapshot& sna
     plan.speed = options.speed;
     plan.parameters = options.parameters;
     plan.cutsUsersOff = procedure.cutsUsersOff;
-    plan.userImpact = procedure.userImpact;
-    plan.undo = procedure.undo;
-    if (!procedure.rehearsal.isEmpty()) {
-        plan.userImpact = detail::filledIn(plan.userImpact, options.parameters, {});
-        plan.undo = detail::filledIn(plan.undo, options.parameters, {});
-    }
+    plan.userImpact = withParameters(procedure.userImpact, procedure, options.parameters);
+    plan.undo = withParameters(procedure.undo, procedure, options.parameters);
     plan.checks = procedure.checks;
     plan.obligations = procedure.obligations;
     plan.plannedAt = snapshot.takenAt;
@@ -448,6 +445,7 @@ Result<Plan> detail::remakePlan(const Plan& recorded, const Procedure& procedure
     takeChoices(options, recorded, procedure);
     Plan plan = recorded;
     copyHead(plan, procedure, snapshot, options);
+    takeUnfilledTexts(plan, recorded, procedure);
     if (plan.voters <= 1 && plan.purpose == Purpose::Maintenance) { // it would excuse an outage
         plan.voters =
             std::max(plan.voters, quorum::assess(snapshot, snapshot.takenAt, plan.policy).voters);

@@ -7,7 +7,7 @@ source: {document: PostgreSQL documentation, section: pg_upgrade}
 needs-package: false
 users:
   cut-off: true
-  impact: "PostgreSQL is stopped while pg_upgrade runs. The rehearsal expects an outage of {expected-outage}."
+  impact: "PostgreSQL is stopped while pg_upgrade runs. The rehearsal expects this outage: {expected-outage}."
 undo: >-
   Until the new version is started, a failure or a cancel brings the old one back by itself, and no write is lost. After that, you can
   roll back onto the kept replica ({keep}) until you finish the upgrade, and lose the writes since.

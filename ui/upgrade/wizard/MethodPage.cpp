@@ -269,8 +269,8 @@ void MethodPage::refresh()
     }
     m_rows.at(method->id).button->setChecked(true);
     std::vector<KeyValueItem> facts{
-        {tr("User impact"), method->userImpact.translated(), TextStyle::Body,
-         method->cutsUsersOff ? Tone::Warn : Tone::Plain,
+        {tr("User impact"), procedure::withParameters(method->userImpact, *method).translated(),
+         TextStyle::Body, method->cutsUsersOff ? Tone::Warn : Tone::Plain,
          method->cutsUsersOff ? Glyph::Triangle : Glyph::None},
         {tr("Supported versions"), pathsText(*method)},
         {tr("Stabilisation time"),
@@ -279,7 +279,7 @@ void MethodPage::refresh()
                    .arg(durationText(std::chrono::ceil<Millis>(
                        method->stabilisation / m_controller.cluster().status()->speed)))
              : QString()},
-        {tr("Rollback"), method->undo.translated()},
+        {tr("Rollback"), procedure::withParameters(method->undo, *method).translated()},
         {tr("Source"), dotted({method->sourceDocument, method->sourceSection})},
     };
     std::erase_if(facts, [](const KeyValueItem& fact) { return fact.value.isEmpty(); });
