@@ -1,14 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME net
   SOURCES
-    BulkUpload.cpp
-    BulkUpload.h
     Certificates.cpp
     CurlError.cpp
     CurlLoop.cpp
     CurlProxy.cpp
     CurlTrust.cpp
-    FileWindow.cpp
     Handshake.cpp
     Http.cpp
     HttpClient.cpp
@@ -17,7 +14,6 @@ quorate_library(NAME net
     HttpExchange.h
     Opening.cpp
     TrustStore.cpp
-    UploadTransfer.cpp
     Visits.cpp
   LINKS quorate::base Qt6::Network
-  PRIVATE_LINKS CURL::libcurl OpenSSL::SSL OpenSSL::Crypto Threads::Threads)
+  PRIVATE_LINKS CURL::libcurl OpenSSL::SSL OpenSSL::Crypto)

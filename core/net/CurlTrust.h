@@ -14,7 +14,7 @@ using CURL = void;
 namespace quorate::net {
 
 /// A trust policy and client certificate in OpenSSL form. Built once and shared by many
-/// connections, across threads. If the policy has no authorities, the system's are used.
+/// connections. If the policy has no authorities, the system's are used.
 class TlsPolicy {
 public:
     [[nodiscard]] static std::shared_ptr<const TlsPolicy> make(TrustPolicy trust,

@@ -34,8 +34,6 @@ const std::vector<Allowance>& allowances()
         {"sleepless-timer", "core/os/Linux.cpp", "reads the clock that goes on during sleep"},
         {"sleepless-timer", "core/net/CurlProxy.h",
          "the client forgets what it holds after each gap, and counts only between them"},
-        {"sleepless-timer", "core/net/UploadTransfer.h",
-         "an upload that slept is no slower for it, and is taken up where the server has it"},
         {"sleepless-timer", "core/platform/kubernetes/observe/ApiServer.cpp",
          "the limit of one look, which a gap ends by itself"},
         {"sleepless-timer", "app/quorate/DemoDriver.h",

@@ -20,7 +20,7 @@ quorate_test(NAME transport_http IN transport_tests LABEL transport
   LINKS quorate::net quorate::transport_support)
 quorate_test(NAME transport_upload IN transport_tests LABEL transport
   SOURCES UploadTest.cpp
-  LINKS quorate::net quorate::transport_support)
+  LINKS quorate::platform_nodeadmin quorate::transport_support)
 quorate_test(NAME transport_kube IN transport_tests LABEL transport
   SOURCES
     KubeBalancerTest.cpp

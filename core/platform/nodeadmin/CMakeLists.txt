@@ -19,5 +19,6 @@ quorate_library(NAME platform_nodeadmin
     ReplicationApi.cpp
     ServicesApi.cpp
     Stager.cpp
+    Upload.cpp
     UsageNews.cpp
   LINKS quorate::platform quorate::net quorate::certificate quorate::metering)

@@ -31,15 +31,14 @@ public:
     [[nodiscard]] Async<QJsonObject> getJson(const QString& path, std::stop_token stop);
     [[nodiscard]] Async<QJsonObject> sendJson(net::HttpRequest request, std::stop_token stop);
 
-    [[nodiscard]] Async<TokenPtr> token(std::stop_token stop);
-    /// Discards a token that the node rejected. The next `token` call logs in again.
-    void dropToken(const TokenPtr& token);
-
 private:
     struct Parked {
         Resolver<TokenPtr> out;
         std::optional<std::stop_callback<std::function<void()>>> onStop;
     };
+    [[nodiscard]] Async<TokenPtr> token(std::stop_token stop);
+    /// Discards a token that the node rejected. The next `token` call logs in again.
+    void dropToken(const TokenPtr& token);
     void logIn();
     void loggedIn(std::shared_ptr<const Credentials> used, Result<TokenPtr> result);
     [[nodiscard]] Async<net::HttpResponse> sendWith(TokenPtr token, net::HttpRequest request,

@@ -1,41 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/nodeadmin/Stager.h"
 
-#include <QFileInfo>
-#include <QUuid>
+#include "core/platform/nodeadmin/Upload.h"
 
-#include <algorithm>
+#include <deque>
 
 namespace quorate::platform::nodeadmin {
 namespace {
 
-constexpr int kRoundsMax = 3; // per node (Cluster-Aware Updating); a token may expire mid-upload
 constexpr RetryPolicy kLookPolicy{3, Millis(200), Millis(2000)};
+constexpr Millis kProgressInterval{100};
+constexpr Millis kRateWindow{2000};
 
-QByteArray base64Pair(const char* key, const QByteArray& value)
+QString itemPath(const char* collection, const QString& id)
 {
-    return QByteArray(key) + ' ' + value.toBase64();
+    return QLatin1String(collection) + QString::fromLatin1(QUrl::toPercentEncoding(id));
 }
 
-QByteArray metadataOf(const Package& package)
+/// Retries on retryable errors. This is safe because it only reads.
+Async<QJsonObject> getPersistently(const NodeClientPtr& node, const QString& path,
+                                   const std::stop_token& stop)
 {
-    const QByteArray name = QFileInfo(package.path).fileName().toUtf8();
-    return QByteArrayList{base64Pair("filename", name),
-                          base64Pair("sha256", package.sha256.toHex()),
-                          base64Pair("signature", package.signature)}
-        .join(',');
-}
-
-QString packagePath(const PackageId& id)
-{
-    return QStringLiteral("/packages/") + QString::fromLatin1(QUrl::toPercentEncoding(id.value));
-}
-
-/// Retries `look` on retryable errors. This is safe because it only reads.
-template <typename Look>
-auto persistently(Look look, std::stop_token stop)
-{
-    return retry(kLookPolicy, std::move(look), std::move(stop));
+    return retry(
+        kLookPolicy, [node, path, stop] { return node->getJson(path, stop); }, stop);
 }
 
 Error notVerified(const StagedPackage& package, const QString& code)
@@ -61,200 +48,108 @@ Stager::Stager(std::shared_ptr<Nodes> nodes, Package package, StagingListener li
 
 Async<std::vector<StagedPackage>> Stager::run(const std::vector<NodeId>& ids)
 {
-    auto future = m_out.future();
-    std::vector<Async<bool>> prepared;
+    using Packages = std::vector<StagedPackage>;
+    std::vector<NodeClientPtr> nodes;
     for (const NodeId& id : ids) {
-        auto node = m_nodes->find(id);
+        const auto node = m_nodes->find(id);
         if (!node) {
-            finishWith(node.error());
-            return future;
+            return ready<Packages>(fail(node.error()));
         }
-        m_parts.push_back({*node, std::nullopt, {}});
+        nodes.push_back(*node);
     }
-    for (std::size_t index = 0; index < m_parts.size(); ++index) {
-        say(index, {});
-        prepared.push_back(prepare(index));
+    std::vector<Async<StagedPackage>> ends;
+    for (const NodeClientPtr& node : nodes) {
+        say(node, {});
+        ends.push_back(stage(node));
     }
-    all<bool>(std::move(prepared))
-        .then([self = shared_from_this()](const std::vector<Result<bool>>& outcomes) {
-            for (std::size_t index = 0; index < outcomes.size(); ++index) {
-                if (!outcomes[index]) {
-                    self->end(index, fail(outcomes[index].error()));
-                }
-            }
-            self->upload();
-        });
-    return future;
-}
-
-/// Checks whether the node has the package, or else a partial upload.
-Async<bool> Stager::prepare(std::size_t index)
-{
-    const NodeClientPtr node = m_parts[index].node;
-    auto look = [self = shared_from_this(), node] { return self->ask(node, self->m_package.id()); };
-    Resolver<bool> out;
-    auto future = out.future();
-    detail::onAnswer<StagedPackage>(
-        persistently(look, m_stop.get_token()),
-        [self = shared_from_this(), index, out](Result<StagedPackage> found) {
-            if (found && found->sha256 == self->m_package.sha256) {
-                self->end(index, std::move(found));
-                out.resolve(true);
+    const Resolver<Packages> out;
+    all<StagedPackage>(std::move(ends)).then([out](const std::vector<Result<StagedPackage>>& each) {
+        Packages staged;
+        for (const Result<StagedPackage>& end : each) {
+            if (!end) {
+                out.resolve(fail(end.error()));
                 return;
             }
-            const bool canGoOn = found || found.error().kind == ErrorKind::NotFound
-                                 || found.error().kind == ErrorKind::Validation;
-            if (!canGoOn) {
-                out.resolve(fail(found.error()));
-                return;
-            }
-            detail::onAnswer<bool>(self->findUpload(index),
-                                   [out](Result<bool> done) { out.resolve(std::move(done)); });
-        });
-    return future;
+            staged.push_back(*end);
+        }
+        out.resolve(std::move(staged));
+    });
+    return out.future();
 }
 
-Async<bool> Stager::findUpload(std::size_t index)
+/// Uploads the package unless the node has it.
+Async<StagedPackage> Stager::stage(const NodeClientPtr& node)
 {
-    const NodeClientPtr node = m_parts[index].node;
-    auto look = [node, stop = m_stop.get_token()] {
-        return node->getJson(QStringLiteral("/packages/uploads?limit=500"), stop);
+    const Resolver<StagedPackage> out;
+    const auto self = shared_from_this();
+    const auto end = [self, node, out](const Result<StagedPackage>& result) {
+        self->sayEnd(node, result);
+        out.resolve(result);
     };
+    detail::onAnswer<StagedPackage>(
+        ask(node, m_package.id()), [self, node, end](const Result<StagedPackage>& found) {
+            const bool isMissing = found ? found->sha256 != self->m_package.sha256
+                                         : found.error().kind == ErrorKind::NotFound
+                                               || found.error().kind == ErrorKind::Validation;
+            if (isMissing) {
+                detail::onAnswer<StagedPackage>(self->upload(node), end);
+            } else {
+                end(found);
+            }
+        });
+    return out.future();
+}
+
+Async<StagedPackage> Stager::upload(const NodeClientPtr& node)
+{
+    const auto self = shared_from_this();
+    auto sent = andThen(findUpload(node), [self, node](const QUrl& earlier) {
+        return uploadPackage(node, self->m_package,
+                             {.resumeUrl = earlier, .onOffset = self->progressOf(node)},
+                             self->m_stop.get_token());
+    });
+    auto listed = andThen(std::move(sent), [self, node](const PackageId& id) {
+        StagingProgress progress;
+        progress.phase = StagingProgress::Phase::Verifying;
+        progress.bytesDone = self->m_package.sizeBytes;
+        self->say(node, progress);
+        return self->ask(node, id);
+    });
+    return andThen(std::move(listed), [self](const StagedPackage& found) -> Result<StagedPackage> {
+        if (found.sha256 != self->m_package.sha256) {
+            return fail(ErrorKind::Conflict, QStringLiteral("other-package"),
+                        Text::tr("The node has a different file with this name"),
+                        Text::tr("Remove that file from the node, then stage the package again"));
+        }
+        return found;
+    });
+}
+
+/// A partial upload of the package; empty if the node has none.
+Async<QUrl> Stager::findUpload(const NodeClientPtr& node)
+{
     return andThen(
-        persistently(look, m_stop.get_token()),
-        [self = shared_from_this(), index, node](const QJsonObject& object) -> Result<bool> {
-            auto page = decodeUploads(object);
+        getPersistently(node, QStringLiteral("/packages/uploads?limit=500"), m_stop.get_token()),
+        [self = shared_from_this(), node](const QJsonObject& object) -> Result<QUrl> {
+            const auto page = decodeUploads(object);
             if (!page) {
                 return fail(page.error().withContext(node->label()));
             }
-            net::UploadTarget& target = self->m_parts[index].target;
-            target.id = QString::number(index);
-            target.createUrl = node->url(QStringLiteral("/packages/uploads"));
+            QUrl latest;
             for (const UploadAnswer& upload : page->items) {
                 if (upload.sha256 == self->m_package.sha256
                     && upload.length == self->m_package.sizeBytes) {
-                    target.resumeUrl =
-                        node->url(QStringLiteral("/packages/uploads/")
-                                  + QString::fromLatin1(QUrl::toPercentEncoding(upload.id)));
+                    latest = node->url(itemPath("/packages/uploads/", upload.id));
                 }
             }
-            return true;
+            return latest;
         });
-}
-
-void Stager::upload()
-{
-    std::vector<Async<TokenPtr>> tokens;
-    std::vector<std::size_t> indexes;
-    for (std::size_t index = 0; index < m_parts.size(); ++index) {
-        if (!m_parts[index].end) {
-            indexes.push_back(index);
-            tokens.push_back(m_parts[index].node->token(m_stop.get_token()));
-        }
-    }
-    if (indexes.empty()) {
-        finish();
-        return;
-    }
-    ++m_round;
-    all<TokenPtr>(std::move(tokens))
-        .then([self = shared_from_this(), indexes](const std::vector<Result<TokenPtr>>& got) {
-            net::UploadOptions options;
-            options.path = self->m_package.path;
-            options.sizeBytes = self->m_package.sizeBytes;
-            options.metadata = metadataOf(self->m_package);
-            options.trust = self->m_nodes->http()->policy();
-            options.now = self->m_nodes->clock().now();
-            std::vector<std::size_t> sent;
-            for (std::size_t at = 0; at < indexes.size(); ++at) {
-                Part& part = self->m_parts[indexes[at]];
-                if (!got[at]) {
-                    self->end(indexes[at], fail(got[at].error().withContext(part.node->label())));
-                    continue;
-                }
-                part.target.bearer = *got[at];
-                part.target.idempotencyKey = QUuid::createUuid().toString(QUuid::WithoutBraces);
-                options.targets.push_back(part.target);
-                sent.push_back(indexes[at]);
-            }
-            if (sent.empty()) {
-                self->finish();
-                return;
-            }
-            options.listener = [weak = self->weak_from_this()](const net::UploadProgress& now) {
-                if (const auto alive = weak.lock()) {
-                    alive->onProgress(now);
-                }
-            };
-            self->m_upload = std::make_unique<net::BulkUpload>();
-            detail::onAnswer<net::UploadReport>(
-                self->m_upload->start(std::move(options), self->m_stop.get_token()),
-                [self, sent](Result<net::UploadReport> report) {
-                    self->onUploaded(sent, std::move(report));
-                });
-        });
-}
-
-void Stager::onUploaded(const std::vector<std::size_t>& indexes, Result<net::UploadReport> report)
-{
-    if (!report) {
-        for (const std::size_t index : indexes) {
-            end(index, fail(report.error()));
-        }
-        finish();
-        return;
-    }
-    std::vector<Async<bool>> judged;
-    for (std::size_t at = 0; at < indexes.size(); ++at) {
-        judged.push_back(judge(indexes[at], report->outcomes[at]));
-    }
-    all<bool>(std::move(judged))
-        .then([self = shared_from_this()](const std::vector<Result<bool>>&) { self->upload(); });
-}
-
-/// After an upload, records the node's verification result or the error. An expired token is
-/// renewed for another round.
-Async<bool> Stager::judge(std::size_t index, const net::UploadOutcome& outcome)
-{
-    Part& part = m_parts[index];
-    if (outcome.error) {
-        if (outcome.error->kind == ErrorKind::Unauthorized && m_round < kRoundsMax) {
-            part.node->dropToken(part.target.bearer);
-            part.target.resumeUrl = outcome.url;
-        } else {
-            end(index, fail(outcome.error->withContext(part.node->label())));
-        }
-        return ready<bool>(true);
-    }
-    StagingProgress progress;
-    progress.phase = StagingProgress::Phase::Verifying;
-    progress.bytesDone = m_package.sizeBytes;
-    say(index, progress);
-    const PackageId id = outcome.packageId.isEmpty()
-                             ? m_package.id()
-                             : PackageId{QString::fromLatin1(outcome.packageId)};
-    auto look = [self = shared_from_this(), node = part.node, id] { return self->ask(node, id); };
-    Resolver<bool> out;
-    auto future = out.future();
-    detail::onAnswer<StagedPackage>(
-        persistently(look, m_stop.get_token()),
-        [self = shared_from_this(), index, out](Result<StagedPackage> found) {
-            if (found && found->sha256 != self->m_package.sha256) {
-                found =
-                    fail(ErrorKind::Conflict, QStringLiteral("other-package"),
-                         Text::tr("The node has a different file with this name"),
-                         Text::tr("Remove that file from the node, then stage the package again"));
-            }
-            self->end(index, std::move(found));
-            out.resolve(true);
-        });
-    return future;
 }
 
 /// The package as the node lists it; an error when it is not verified.
 Async<StagedPackage> Stager::ask(const NodeClientPtr& node, const PackageId& id)
 {
-    return andThen(node->getJson(packagePath(id), m_stop.get_token()),
+    return andThen(getPersistently(node, itemPath("/packages/", id.value), m_stop.get_token()),
                    [node](const QJsonObject& object) -> Result<StagedPackage> {
                        auto package = decodePackage(object);
                        if (!package) {
@@ -269,27 +164,31 @@ Async<StagedPackage> Stager::ask(const NodeClientPtr& node, const PackageId& id)
                    });
 }
 
-void Stager::onProgress(const net::UploadProgress& now)
+std::function<void(qint64)> Stager::progressOf(const NodeClientPtr& node)
 {
-    const std::size_t index = now.id.toULongLong();
-    StagingProgress progress;
-    progress.bytesDone = now.bytesDone;
-    progress.bytesPerSecond = now.bytesPerSecond;
-    switch (now.phase) {
-    case net::UploadProgress::Phase::Waiting: break;
-    case net::UploadProgress::Phase::Sending:
+    std::deque<std::pair<TimePoint, qint64>> samples;
+    return [self = shared_from_this(), node, samples](qint64 offset) mutable {
+        const TimePoint now = self->m_nodes->clock().now();
+        const bool isEarly = !samples.empty() && now - samples.back().first < kProgressInterval;
+        if (isEarly || self->m_stop.stop_requested()) {
+            return;
+        }
+        while (samples.size() > 1 && now - samples.front().first > kRateWindow) {
+            samples.pop_front();
+        }
+        samples.emplace_back(now, offset);
+        StagingProgress progress;
         progress.phase = StagingProgress::Phase::Sending;
-        break;
-    case net::UploadProgress::Phase::Verifying:
-        progress.phase = StagingProgress::Phase::Verifying;
-        break;
-    }
-    if (index < m_parts.size() && !m_parts[index].end) {
-        say(index, progress);
-    }
+        progress.bytesDone = offset;
+        if (const auto [since, from] = samples.front(); offset > from) {
+            progress.bytesPerSecond =
+                double(offset - from) / std::chrono::duration<double>(now - since).count();
+        }
+        self->say(node, progress);
+    };
 }
 
-void Stager::end(std::size_t index, Result<StagedPackage> result)
+void Stager::sayEnd(const NodeClientPtr& node, const Result<StagedPackage>& result) const
 {
     StagingProgress progress;
     progress.phase = result ? StagingProgress::Phase::Done : StagingProgress::Phase::Failed;
@@ -297,43 +196,16 @@ void Stager::end(std::size_t index, Result<StagedPackage> result)
     if (!result) {
         progress.error = result.error();
     }
-    m_parts[index].end = std::move(result);
-    say(index, progress);
+    say(node, progress);
 }
 
-void Stager::say(std::size_t index, StagingProgress progress) const
+void Stager::say(const NodeClientPtr& node, StagingProgress progress) const
 {
     if (m_listener) {
-        progress.node = m_parts[index].node->id();
+        progress.node = node->id();
         progress.bytesTotal = m_package.sizeBytes;
         m_listener(progress);
     }
-}
-
-void Stager::finish()
-{
-    std::vector<StagedPackage> staged;
-    for (const Part& part : m_parts) {
-        if (!*part.end) {
-            finishWith(part.end->error());
-            return;
-        }
-        staged.push_back(**part.end);
-    }
-    m_onStop.reset();
-    m_out.resolve(std::move(staged));
-}
-
-void Stager::finishWith(const Error& error)
-{
-    m_onStop.reset();
-    m_out.resolve(fail(error));
-}
-
-void Stager::cancel()
-{
-    m_stop.request_stop();
-    const auto upload = std::move(m_upload); // its destructor joins and yields Cancelled
 }
 
 } // namespace quorate::platform::nodeadmin

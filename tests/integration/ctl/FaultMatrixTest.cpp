@@ -21,7 +21,7 @@ constexpr const char* kTarget = "2.11.0";
 /// A look takes 20 s at the most, asking after a lost act 30 s; what comes before, and slow
 /// machines, as much again.
 constexpr Millis kPauseLimit = Seconds(120);
-/// Of a node that stalls: three tries of 30 s without a byte (net::BulkUpload).
+/// Of a node that stalls: three tries of 30 s without an answer.
 constexpr Millis kStagingLimit = Seconds(150);
 constexpr Millis kRefusalLimit = Seconds(60);
 constexpr Millis kHarmlessPatience = Seconds(2); ///< how long a run crawls before it is cured
