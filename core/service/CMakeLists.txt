@@ -61,6 +61,7 @@ quorate_library(NAME service
     certificate/HostExchange.cpp
     certificate/ImportParts.cpp
     certificate/ImportVerdict.cpp
+    certificate/NodeExchange.cpp
     certificate/ServerTrust.cpp
     certificate/SigningRequests.cpp
     certificate/SigningRequests.h

@@ -104,7 +104,8 @@ service::ExchangeWish ExchangeController::wish() const
             .pair = m_pair,
             .candidate = std::make_shared<const certificate::Bundle>(merged(m_inputs)),
             .isRollback = m_isRollback,
-            .allowed = m_allowed};
+            .allowed = m_allowed,
+            .restarts = {.isOutageAccepted = true}}; // the verdict above the button warns of it
 }
 
 void ExchangeController::clear()
@@ -262,7 +263,9 @@ void ExchangeController::apply()
     }
     m_hasFailed = false;
     if (m_restore) {
-        watch([this] { return m_exchanges.goBack(m_cluster, m_pair, {}, m_restore->sha256); });
+        watch([this] {
+            return m_exchanges.goBack(m_cluster, m_pair, {}, m_restore->sha256, wish().restarts);
+        });
     } else if (m_preview->onHosts) {
         startRun();
     } else {

@@ -77,7 +77,8 @@ QJsonObject previewJson(const ExchangePreview& preview, TimePoint now)
         {QStringLiteral("chain"), certificatesJson(rehearsal.chain, now)},
         {QStringLiteral("problems"), problemsJson(rehearsal.problems)},
         {QStringLiteral("blocking"), QJsonArray::fromStringList(english(rehearsal.blocking))},
-        {QStringLiteral("warnings"), QJsonArray::fromStringList(english(rehearsal.warnings))},
+        {QStringLiteral("warnings"),
+         QJsonArray::fromStringList(english(preview.interruptions + rehearsal.warnings))},
         {QStringLiteral("names"), names},
         {QStringLiteral("endpoints"), places},
         {QStringLiteral("differences"), QJsonArray::fromStringList(english(preview.differences))},
@@ -273,6 +274,12 @@ void apply(Session& session, const ExchangeWish& wish, const ExchangePreview& pr
     }
 }
 
+service::RestartConsent restartConsentOf(const Arguments& arguments)
+{
+    return {.isOutageAccepted = arguments.values("--accept").contains(u"outage"),
+            .overrides = arguments.values("--override")};
+}
+
 using PreviewUse = std::function<void(const ExchangeWish&, const ExchangePreview&)>;
 
 /// Completes `wish` from the options.
@@ -285,6 +292,7 @@ void rehearseWish(Session& session, ExchangeWish wish, const PreviewUse& use)
         return;
     }
     wish.parameters = *parameters;
+    wish.restarts = restartConsentOf(arguments);
     wish.pair = arguments.value("--pair");
     wish.keepFolder = arguments.value("--keep-pair");
     for (const certificate::RolloutChoice& choice : certificate::rolloutChoices()) {
@@ -347,7 +355,8 @@ void restoreSavedPair(Session& session, const ClusterId& id)
             }
             if (hasConsent(session, Text::tr("Restore this certificate?"))) {
                 follow(session,
-                       session.services().exchanges().goBack(id, pair, folder, target.sha256));
+                       session.services().exchanges().goBack(
+                           id, pair, folder, target.sha256, restartConsentOf(session.arguments())));
             }
         });
 }

@@ -34,6 +34,8 @@ struct CertificatePair {
     std::vector<CertificateSite> sites{}; ///< the sites that serve it
     TextList steps{};       ///< how a person installs it, if the id is "by-hand"; may be empty
     bool isOnHosts = false; ///< it stands for files on hosts, which a run replaces
+    /// The nodes that get it one by one, and may restart to load it. Empty: the cluster gets it.
+    std::vector<NodeId> nodes{};
 };
 
 /// Whether a run replaces and rolls back these pairs, rather than a single change.
@@ -47,6 +49,7 @@ struct CertificateExchange {
     QString version{};
     QByteArray chainPem{};
     std::shared_ptr<const Secret> keyPem{}; ///< unencrypted; null: revert (see `keepsFormer`)
+    NodeId node{};                          ///< one of CertificatePair::nodes, if there are any
 };
 
 /// Optional interface of a Platform: lists and replaces the certificates that a cluster serves.
@@ -69,6 +72,12 @@ public:
     /// Finishes when the cluster has the pair; the sites take longer to serve it. Errors as above.
     [[nodiscard]] virtual Async<bool> exchange(CertificateExchange exchange, IdempotencyKey key,
                                                std::stop_token stop) = 0;
+    /// Whether the exchange's node presents its certificate. Only for a pair with `nodes`.
+    [[nodiscard]] virtual Async<bool> isPresented(const CertificateExchange& /*exchange*/,
+                                                  const std::stop_token& /*stop*/)
+    {
+        return ready<bool>(false);
+    }
 };
 
 } // namespace quorate::platform

@@ -12,6 +12,12 @@ namespace quorate::service {
 struct HostExchange;
 struct StartRequest;
 
+/// What the operator allows where a certificate that is sent to a node restarts it.
+struct RestartConsent {
+    bool isOutageAccepted = false; ///< of the only node
+    QStringList overrides{};       ///< IDs of the service's problems
+};
+
 /// A request to replace a cluster's certificate.
 struct ExchangeWish {
     ClusterId cluster{};
@@ -25,6 +31,7 @@ struct ExchangeWish {
     bool isRollback = false;                 ///< the previous files are the candidate
     QStringList allowed{};                   ///< IDs of certificate::RolloutChoice
     std::map<QString, QString> parameters{}; ///< of the procedure
+    RestartConsent restarts{};               ///< for a pair that is sent to each node instead
 };
 
 struct ExchangePreview {
@@ -38,6 +45,7 @@ struct ExchangePreview {
     /// The platform cannot install the certificate: a person does, and Quorate watches.
     bool isByHand = false;
     std::shared_ptr<const HostExchange> onHosts{}; ///< not null: `startRun` installs it
+    TextList interruptions{};                      ///< what users will notice
 };
 
 /// The certificate that a rollback would install.
@@ -107,8 +115,9 @@ public:
                                                                QString keepFolder) = 0;
     /// Restores the pair from before the last `apply`. Errors as above, and Conflict "pair-changed"
     /// unless `confirmed` is empty or the SHA-256 of that certificate.
-    [[nodiscard]] virtual Async<ExchangeProgress>
-    goBack(ClusterId cluster, QString pair, QString keepFolder, QByteArray confirmed) = 0;
+    [[nodiscard]] virtual Async<ExchangeProgress> goBack(ClusterId cluster, QString pair,
+                                                         QString keepFolder, QByteArray confirmed,
+                                                         RestartConsent restarts) = 0;
 
     /// The replacement or rollback that is being monitored; null if there is none.
     [[nodiscard]] const ExchangeProgress* active(const ClusterId& cluster) const;

@@ -316,15 +316,31 @@ void ExchangeServiceImpl::judge(const ExchangeWish& wish, const CertificatePair&
     deliver(
         ask<TextList>(wish.cluster,
                       [exchange](Certificates& of) { return of.rehearseExchange(exchange, {}); }),
-        this, [out, preview](const Result<TextList>& differences) {
+        this, [this, wish, out, preview](const Result<TextList>& differences) {
             ExchangePreview whole = preview;
             if (differences) {
                 whole.differences = *differences;
             } else {
                 whole.refusal = differences.error();
             }
-            out.resolve(std::move(whole));
+            deliver(withRestarts(wish, whole), this,
+                    [out](Result<ExchangePreview> judged) { out.resolve(std::move(judged)); });
         });
+}
+
+Async<ExchangePreview> ExchangeServiceImpl::withRestarts(const ExchangeWish& wish,
+                                                         const ExchangePreview& preview)
+{
+    ClusterService* service = m_clusters.service(wish.cluster);
+    if (service == nullptr || preview.refusal || preview.pair.nodes.empty()) {
+        return ready<ExchangePreview>(preview);
+    }
+    return andThen(service->refresh(), [service, wish, preview](const StatusPtr& status) {
+        ExchangePreview whole = preview;
+        whole.interruptions = restartWarnings(*status, preview.pair);
+        whole.refusal = restartRefusal(*service, preview.pair, wish.restarts.overrides);
+        return Result<ExchangePreview>(whole);
+    });
 }
 
 Async<ExchangeProgress> ExchangeServiceImpl::apply(ExchangeWish wish)
@@ -345,12 +361,14 @@ Async<ExchangeProgress> ExchangeServiceImpl::apply(ExchangeWish wish)
             if (!noted) {
                 return ready<int>(fail(noted.error()));
             }
-            return self->send(
-                wish.cluster, exchangeOf(preview.pair, *preview.candidate, preview.rehearsal.chain),
-                leaf.sha256,
+            const Text title =
                 (preview.pair.isDefault ? Text::tr("Cluster certificate replacement started: %1")
                                         : Text::tr("Replacement of the certificate %2 started: %1"))
-                    .arg(certificate::identityOf(leaf), preview.pair.id));
+                    .arg(certificate::identityOf(leaf), preview.pair.id);
+            return self->send(wish.cluster, {preview.pair,
+                                             exchangeOf(preview.pair, *preview.candidate,
+                                                        preview.rehearsal.chain),
+                                             leaf.sha256, title, wish.restarts});
         };
         return andThen(andThen(self->keepFormer(wish, preview.pair.id, leaf), send),
                        [self, wish, preview, leaf](int) {
@@ -426,12 +444,15 @@ Async<bool> ExchangeServiceImpl::keepFormer(const ExchangeWish& wish, const QStr
         });
 }
 
-Async<int> ExchangeServiceImpl::send(const ClusterId& cluster, const CertificateExchange& exchange,
-                                     const QByteArray& sha256, const Text& title)
+Async<int> ExchangeServiceImpl::send(const ClusterId& cluster, const ExchangeOrder& order)
 {
     ClusterService* service = m_clusters.service(cluster);
-    return service == nullptr ? ready<int>(fail(unknownCluster()))
-                              : service->carryOut(exchangeChange(exchange, sha256, title));
+    if (service == nullptr) {
+        return ready<int>(fail(unknownCluster()));
+    }
+    return order.pair.nodes.empty()
+               ? service->carryOut(exchangeChange(order.exchange, order.sha256, order.title))
+               : exchangeOnNodes(*service, order);
 }
 
 Async<ExchangeProgress> ExchangeServiceImpl::watchFor(const ClusterId& cluster,
@@ -484,15 +505,22 @@ Async<RestorePreview> ExchangeServiceImpl::previewRestore(ClusterId cluster, QSt
                                                           QString keepFolder)
 {
     return andThen(findRestore(cluster, pair, keepFolder),
-                   [](const Restore& restore) { return Result<RestorePreview>(restore.preview); });
+                   [service = QPointer(m_clusters.service(cluster))](const Restore& restore) {
+                       RestorePreview preview = restore.preview;
+                       if (service) {
+                           preview.warnings += restartWarnings(*service->status(), restore.pair);
+                       }
+                       return Result<RestorePreview>(preview);
+                   });
 }
 
 Async<ExchangeProgress> ExchangeServiceImpl::goBack(ClusterId cluster, QString pair,
-                                                    QString keepFolder, QByteArray confirmed)
+                                                    QString keepFolder, QByteArray confirmed,
+                                                    RestartConsent restarts)
 {
     const QPointer<ExchangeServiceImpl> self(this);
-    return andThen(findRestore(cluster, pair, keepFolder), [self, cluster,
-                                                            confirmed](const Restore& restore) {
+    return andThen(findRestore(cluster, pair, keepFolder), [self, cluster, confirmed,
+                                                            restarts](const Restore& restore) {
         const RestorePreview& target = restore.preview;
         if (!confirmed.isEmpty() && confirmed != target.sha256) {
             return ready<ExchangeProgress>(fail(
@@ -509,15 +537,16 @@ Async<ExchangeProgress> ExchangeServiceImpl::goBack(ClusterId cluster, QString p
             (restore.pair.isDefault ? Text::tr("Cluster certificate rollback started: %1")
                                     : Text::tr("Rollback of the certificate %2 started: %1"))
                 .arg(target.identity, restore.pair.id);
-        return andThen(self->send(cluster, restore.exchange, target.sha256, title),
-                       [self, cluster, restore](int) {
-                           return self ? self->watchFor(cluster, restore.pair,
-                                                        {.name = restore.name,
-                                                         .isRestore = true,
-                                                         .sha256 = restore.preview.sha256,
-                                                         .identity = restore.preview.identity})
-                                       : ready<ExchangeProgress>(fail(cancelledError()));
-                       });
+        return andThen(
+            self->send(cluster, {restore.pair, restore.exchange, target.sha256, title, restarts}),
+            [self, cluster, restore](int) {
+                return self ? self->watchFor(cluster, restore.pair,
+                                             {.name = restore.name,
+                                              .isRestore = true,
+                                              .sha256 = restore.preview.sha256,
+                                              .identity = restore.preview.identity})
+                            : ready<ExchangeProgress>(fail(cancelledError()));
+            });
     });
 }
 

@@ -5,6 +5,7 @@
 #include "core/service/certificate/CertificateService.h"
 #include "core/service/certificate/ExchangeRestore.h"
 #include "core/service/certificate/HostExchange.h"
+#include "core/service/certificate/NodeExchange.h"
 #include "core/service/certificate/SigningRequests.h"
 #include "core/service/cluster/ClusterRegistry.h"
 
@@ -25,7 +26,8 @@ public:
     [[nodiscard]] Async<RestorePreview> previewRestore(ClusterId cluster, QString pair,
                                                        QString keepFolder) override;
     [[nodiscard]] Async<ExchangeProgress> goBack(ClusterId cluster, QString pair,
-                                                 QString keepFolder, QByteArray confirmed) override;
+                                                 QString keepFolder, QByteArray confirmed,
+                                                 RestartConsent restarts) override;
 
     void stopWatching(const ClusterId& cluster) override;
 
@@ -44,9 +46,9 @@ private:
     [[nodiscard]] std::optional<Error> refusalOf(const ClusterId& cluster) const;
     [[nodiscard]] Async<bool> keepFormer(const ExchangeWish& wish, const QString& pair,
                                          const certificate::Certificate& next);
-    [[nodiscard]] Async<int> send(const ClusterId& cluster,
-                                  const platform::CertificateExchange& exchange,
-                                  const QByteArray& sha256, const Text& title);
+    [[nodiscard]] Async<int> send(const ClusterId& cluster, const ExchangeOrder& order);
+    [[nodiscard]] Async<ExchangePreview> withRestarts(const ExchangeWish& wish,
+                                                      const ExchangePreview& preview);
     [[nodiscard]] Async<ExchangeProgress> watchFor(const ClusterId& cluster,
                                                    const platform::CertificatePair& pair,
                                                    ExchangeProgress progress);

@@ -66,6 +66,9 @@ Text installationText(const ExchangePreview& preview)
                         "saves the files, shows the steps and monitors the endpoints until they "
                         "serve the new certificate.");
     }
+    if (!preview.pair.nodes.empty()) {
+        return Text::tr("Installation may take a few minutes for each node.");
+    }
     if (!preview.onHosts || !preview.onHosts->plan) {
         return Text::tr("Installation takes a few minutes. The current certificate and key are "
                         "saved for rollback.");
@@ -89,7 +92,7 @@ ImportVerdict readyVerdict(const ExchangePreview& preview)
     ImportVerdict verdict{CheckStanding::Clear,
                           isHostRollback(preview) ? Text::tr("Ready to roll back")
                                                   : Text::tr("Ready to install"),
-                          installationText(preview), rehearsal.warnings};
+                          installationText(preview), preview.interruptions + rehearsal.warnings};
     if (preview.onHosts && preview.onHosts->plan) {
         for (const Consent& consent : admissionOf(*preview.onHosts->plan).consents) {
             verdict.warnings.append(consent.text);

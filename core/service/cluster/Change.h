@@ -63,6 +63,7 @@ struct Change {
     TextList risks{}; ///< what can be lost or disrupted; whole sentences, shown first
     ChangeTable table{};
     bool isHarmless = false; ///< it leaves the service alone, so a stopped run does not block it
+    QStringList overrides{}; ///< the problems of the service that do not close the gate
 };
 
 /// What a change would mean at this moment.

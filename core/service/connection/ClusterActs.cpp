@@ -366,7 +366,8 @@ ChangePreview ClusterActs::previewChange(const Change& change) const
         if (step.leaving
             && std::exchange(isFirst, false)) { // later steps depend on this one's result
             const auto gate =
-                quorum::decideLeave(*status()->snapshot, m_context.clock->now(), *step.leaving);
+                quorum::decideLeave(*status()->snapshot, m_context.clock->now(), *step.leaving,
+                                    quorum::withOverrides({}, change.overrides));
             preview.sentence = gate.sentence;
             preview.refusal = gate.refusal;
         }
@@ -458,7 +459,8 @@ Async<int> ClusterActs::startChange(Change change)
     if (steps == 0) {
         return ready<int>(0);
     }
-    m_change = newRun(QStringLiteral("change"), std::move(change));
+    const QStringList overrides = change.overrides;
+    m_change = newRun(QStringLiteral("change"), std::move(change), overrides);
     connect(m_change, &ChangeRun::changed, this,
             [this] { Q_EMIT m_service.changeProgressed(m_change->progress()); });
     connect(m_change, &ChangeRun::ended, this, [this] {

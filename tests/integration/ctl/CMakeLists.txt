@@ -23,6 +23,7 @@ quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 
     UndoneWorkTest.cpp
     UpdatesTest.cpp
     UpgradeTest.cpp
+    UploadedCertificateTest.cpp
   LINKS quorate::ctl_driver quorate::report quorate::service quorate::transport_support Qt6::Sql
   PROGRAMS quorate-sandbox quoratectl)
 quorate_rare_cases(ctl_integration

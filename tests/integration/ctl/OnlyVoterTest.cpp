@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A cluster whose workers depend on its only voter.
-#include "tests/integration/ctl/Ctl.h"
-#include "tests/support/StandInHosts.h"
+#include "tests/integration/ctl/HostsCtl.h"
 
 namespace quorate::ctltest {
 namespace {
@@ -34,7 +33,7 @@ actions:
   reboot: {run: 'echo sent >"$HOST/reboot"; false'}
 )yaml";
 
-class CtlOnlyVoter : public ::testing::Test {
+class CtlOnlyVoter : public HostsCtl {
 protected:
     void SetUp() override
     {
@@ -45,25 +44,10 @@ protected:
              0);
     }
 
-    /// Returns all that the command has printed.
-    std::string call(const QByteArray& line, int exitCode)
-    {
-        test::ChildProcess process;
-        process.start(Ctl::program(), QStringList{u"--home"_s, hosts.path("home")}
-                                          + QString::fromUtf8(line).split(u' ').replaceInStrings(
-                                              u"~"_s, hosts.path("local")));
-        const auto ended = process.waitForEnd(Seconds(120)); // a failing step is tried three times
-        std::string said = process.output().toStdString() + process.errors().toStdString();
-        EXPECT_EQ(ended, exitCode) << line.toStdString() << '\n' << said;
-        return said;
-    }
     std::string restart(const QByteArray& rest, int exitCode)
     {
         return call("node restart " + rest + " --yes --param stabilisation=1s", exitCode);
     }
-    [[nodiscard]] bool has(const char* file) const { return QFile::exists(hosts.path(file)); }
-
-    test::StandInHosts hosts;
 };
 
 TEST_F(CtlOnlyVoter, AWorkerNeedsNoConsentButAHealthyVoter)

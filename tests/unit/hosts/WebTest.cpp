@@ -327,9 +327,12 @@ TEST_F(WebHosts, SendACertificateToTheNodesThatDoNotServeItYet)
     const auto platform = openAppliance();
     Certificates& certificates = **platform->offered<Certificates>();
     EXPECT_EQ(waitFor(certificates.certificatePairs({})).value().at(0).sites.size(), 2U);
-    const CertificateExchange exchange{.chainPem = next.certificate.toPem(),
-                                       .keyPem = std::make_shared<const Secret>("KEY")};
-    EXPECT_EQ(waitFor(certificates.exchange(exchange, {}, {})), true);
+    for (const NodeId& node : {a, b}) {
+        const CertificateExchange exchange{.chainPem = next.certificate.toPem(),
+                                           .keyPem = std::make_shared<const Secret>("KEY"),
+                                           .node = node};
+        EXPECT_EQ(waitFor(certificates.exchange(exchange, {}, {})), true);
+    }
     EXPECT_TRUE(first.requests().back().body.startsWith("\"KEY-----BEGIN CERTIFICATE"));
     EXPECT_EQ(second.received(), "");
 }

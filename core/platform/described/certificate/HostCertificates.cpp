@@ -122,6 +122,10 @@ Async<std::vector<CertificatePair>> HostCertificates::certificatePairs(std::stop
                                       .who = Text::tr("users who connect to %1 directly").arg(host),
                                       .isRequired = false});
             }
+            if (definition->certificateSteps.isEmpty()) {
+                std::ranges::transform(m_hosts.file().nodes, std::back_inserter(pair.nodes),
+                                       &ClusterFileNode::id);
+            }
             Variables variables = m_hosts.variables(m_hosts.file().nodes.front().id);
             variables[QStringLiteral("address")] =
                 served.empty() ? QString() : served.front().endpoint.host;
@@ -149,54 +153,56 @@ Async<TextList> HostCertificates::rehearseExchange(CertificateExchange, std::sto
             "If the current certificate is pinned, reconnect afterwards to accept the new one")});
 }
 
-Async<bool> HostCertificates::replaceOn(const NodeId& node, const CertificateExchange& exchange,
-                                        const std::stop_token& stop)
+Async<bool> HostCertificates::upload(const CertificateExchange& exchange,
+                                     const std::stop_token& stop)
 {
+    const NodeId& node = exchange.node;
     Variables variables = m_hosts.variables(node);
     variables[QStringLiteral("certificate")] = QString::fromLatin1(exchange.chainPem);
     variables[QStringLiteral("key")] = QString::fromLatin1(exchange.keyPem->reveal());
-    const auto send = [this, node, variables, stop] {
-        return m_hosts.then<bool>(
-            m_hosts.execute(node, m_hosts.definition()->replaceCertificate, variables,
-                            kRequestTimeout, stop, /*readsOnly=*/false),
-            [node](const Result<Answer>& answer) -> Result<bool> {
-                if (answer && answer->ok) {
-                    return true;
-                }
-                const Error error =
-                    answer ? makeError(
-                        ErrorKind::Conflict, QStringLiteral("certificate-refused"),
-                        failedAction("", answer->failure, answer->printed.value_or(QString()))
-                            .message)
-                           : answer.error();
-                return fail(error.withContext(node.value));
-            });
-    };
-    // An earlier attempt, or the product's own replication, may have brought it here already.
-    const auto shown = andThen(m_hosts.web().origin(node), [stop](const QUrl& origin) {
+    return m_hosts.then<bool>(
+        m_hosts.execute(node, m_hosts.definition()->replaceCertificate, variables, kRequestTimeout,
+                        stop, /*readsOnly=*/false),
+        [node](const Result<Answer>& answer) -> Result<bool> {
+            if (answer && answer->ok) {
+                return true;
+            }
+            const Error error =
+                answer ? makeError(
+                    ErrorKind::Conflict, QStringLiteral("certificate-refused"),
+                    failedAction("", answer->failure, answer->printed.value_or(QString())).message)
+                       : answer.error();
+            return fail(error.withContext(node.value));
+        });
+}
+
+Async<bool> HostCertificates::isPresented(const CertificateExchange& exchange,
+                                          const std::stop_token& stop)
+{
+    const auto shown = andThen(m_hosts.web().origin(exchange.node), [stop](const QUrl& origin) {
         return net::fetchCertificates(origin.host(), origin.port(), stop);
     });
-    const auto isServed = m_hosts.then<bool>(
-        shown,
-        [wanted = QSslCertificate(exchange.chainPem)](const Result<QList<QSslCertificate>>& chain) {
-            return chain && chain->value(0) == wanted;
-        });
-    return andThen(isServed, [send](bool isDone) { return isDone ? ready<bool>(true) : send(); });
+    return m_hosts.then<bool>(shown, [wanted = QSslCertificate(exchange.chainPem)](
+                                         const Result<QList<QSslCertificate>>& chain) {
+        return chain && chain->value(0) == wanted;
+    });
 }
 
 Async<bool> HostCertificates::exchange(CertificateExchange exchange, IdempotencyKey,
                                        std::stop_token stop)
 {
-    if (m_hosts.definition()->replaceCertificate.isEmpty() || !exchange.keyPem) {
+    if (m_hosts.definition()->replaceCertificate.isEmpty() || !exchange.keyPem
+        || exchange.node.isEmpty()) {
         return ready<bool>(fail(notReplaceable()));
     }
-    Async<bool> done = ready<bool>(true);
-    for (const ClusterFileNode& node : m_hosts.file().nodes) {
-        done = andThen(done, [this, id = node.id, exchange, stop](bool) {
-            return replaceOn(id, exchange, stop);
+    // The product may copy it to the other nodes, so it is trusted on all of them.
+    const auto trusted = m_hosts.web().trustUploaded(QSslCertificate(exchange.chainPem));
+    // An earlier attempt, or that replication, may have brought it here already.
+    return andThen(
+        andThen(trusted, [this, exchange, stop](bool) { return isPresented(exchange, stop); }),
+        [this, exchange, stop](bool isDone) {
+            return isDone ? ready<bool>(true) : upload(exchange, stop);
         });
-    }
-    return done;
 }
 
 } // namespace quorate::platform::described

@@ -27,6 +27,8 @@ public:
                                                    std::stop_token stop) override;
     [[nodiscard]] Async<bool> exchange(CertificateExchange exchange, IdempotencyKey key,
                                        std::stop_token stop) override;
+    [[nodiscard]] Async<bool> isPresented(const CertificateExchange& exchange,
+                                          const std::stop_token& stop) override;
 
 private:
     [[nodiscard]] static Error notReplaceable();
@@ -36,8 +38,8 @@ private:
     [[nodiscard]] Async<std::vector<CertificateSite>> sites(qsizetype count);
     [[nodiscard]] std::vector<CertificateSite>
     sitesOf(const ClusterFileNode& node, const QString& address, qsizetype count) const;
-    [[nodiscard]] Async<bool> replaceOn(const NodeId& node, const CertificateExchange& exchange,
-                                        const std::stop_token& stop);
+    [[nodiscard]] Async<bool> upload(const CertificateExchange& exchange,
+                                     const std::stop_token& stop);
 
     Hosts& m_hosts;
 };

@@ -39,6 +39,44 @@ WebClient::WebClient(Hosts& hosts, const PlatformRequest& request)
     , m_http(request.trust, hosts.around().clock)
 {}
 
+Async<bool> WebClient::trustUploaded(const QSslCertificate& certificate)
+{
+    const QByteArray sha256 = net::certificateSha256(certificate);
+    return andThen(origins(), [this, sha256](const std::vector<QUrl>& all) -> Result<bool> {
+        net::TrustPolicy policy = m_request.trust;
+        for (const QUrl& origin : all) {
+            policy.pins[net::hostPortText(origin.host(), origin.port())] = sha256;
+        }
+        m_uploaded.try_emplace(sha256, policy, m_hosts.around().clock);
+        return true;
+    });
+}
+
+/// A request may be repeated here, because nothing is sent to a server that is not trusted.
+Async<net::HttpResponse> WebClient::sendTrusted(const net::HttpRequest& request,
+                                                const std::stop_token& stop)
+{
+    using Response = Result<net::HttpResponse>;
+    const auto isDistrusted = [](const Response& response) {
+        return !response && response.error().kind == ErrorKind::Tls;
+    };
+    Async<net::HttpResponse> sent = m_http.send(request, stop);
+    for (auto& entry : m_uploaded) {
+        const Resolver<net::HttpResponse> out;
+        deliver(sent, this, [=, this, client = &entry.second](const Response& first) {
+            if (!isDistrusted(first)) {
+                out.resolve(first);
+                return;
+            }
+            deliver(client->send(request, stop), this, [=](const Response& second) {
+                out.resolve(isDistrusted(second) ? first : second);
+            });
+        });
+        sent = out.future();
+    }
+    return sent;
+}
+
 Async<QUrl> WebClient::origin(const NodeId& node)
 {
     return andThen(m_hosts.address(node), [this, node](const QString& address) -> Result<QUrl> {
@@ -130,7 +168,7 @@ Async<Answer> WebClient::transmit(const WebCall& call)
         built->plainHttp = built->plainHttp || base.scheme() == QLatin1String("http");
         built->sink = call.sink;
         built->isPoll = call.readsOnly;
-        return andThen(m_http.send(*std::move(built), call.stop),
+        return andThen(sendTrusted(*built, call.stop),
                        [this, call](const net::HttpResponse& of) -> Result<Answer> {
                            const bool isOk = of.status / 100 == 2;
                            return Answer{isOk, of.status,

@@ -31,6 +31,9 @@ public:
     [[nodiscard]] Async<Answer> send(const WebCall& call);
     [[nodiscard]] Async<std::vector<QUrl>> origins() override;
     [[nodiscard]] Async<QUrl> origin(const NodeId& node);
+    /// Accepts a certificate that the operator installs, besides those of the cluster's trust, for
+    /// as long as this object lives. Otherwise a pinned node could not be seen to return.
+    [[nodiscard]] Async<bool> trustUploaded(const QSslCertificate& certificate);
     [[nodiscard]] systems::Jq& jq() { return m_jq; }
     /// Whether requests are waiting for the operator, or for another node to accept the password.
     [[nodiscard]] bool isSigningIn() const { return m_questions > 0 || !m_queue.empty(); }
@@ -56,6 +59,8 @@ private:
     /// Why the password must not be sent to this node now.
     [[nodiscard]] std::optional<Error> heldBack(const NodeId& node);
     void noteSignIn(const NodeId& node, const Result<Grant>& grant);
+    [[nodiscard]] Async<net::HttpResponse> sendTrusted(const net::HttpRequest& request,
+                                                       const std::stop_token& stop);
     [[nodiscard]] Async<Answer> transmit(const WebCall& call);
     [[nodiscard]] Async<Answer> sendSignedIn(const WebCall& call, bool mayRenew);
     [[nodiscard]] Async<Grant> grantFor(const NodeId& node);
@@ -71,6 +76,7 @@ private:
     systems::Requests m_signIns;
     systems::Jq m_jq;
     net::HttpClient m_http;
+    std::map<QByteArray, net::HttpClient> m_uploaded; ///< each is pinned to its key, a SHA-256
     std::map<NodeId, Session> m_sessions;
     std::deque<NodeId> m_queue; ///< until one node has accepted the password, they take turns
     int m_signingIn = 0;

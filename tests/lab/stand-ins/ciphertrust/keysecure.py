@@ -196,6 +196,7 @@ def replace_certificate(request: Request) -> Reply:
         Path("/etc/nginx/tls", name).write_text(pem, encoding="ascii")
     trace("certificate")
     later(1, lambda: subprocess.run(["systemctl", "restart", "nginx"], check=True))
+    later(1, boot)  # Thales: an upload restarts the services
     return 200, {}
 
 
