@@ -13,6 +13,7 @@ quorate_library(NAME quorum
     OnlyVoter.cpp
     NodeReason.cpp
     Order.cpp
+    Overrides.cpp
     Problems.cpp
     Rules.cpp
     Sentence.cpp

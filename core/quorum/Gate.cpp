@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Evidence.h"
 
+#include "core/quorum/Overrides.h"
 #include "core/quorum/Problems.h"
 #include "core/quorum/Rules.h"
 
@@ -416,9 +417,11 @@ std::vector<Problem> problemsInTheWay(const Reading& reading, const Case& c)
     const Assessment faults = findFaults(reading);
     const Policy& policy = reading.evidence.policy;
     std::vector<Problem> problems = openProblems(faults, policy);
-    std::ranges::copy_if(
-        faults.service.problems, std::back_inserter(problems),
-        [&](const Problem& one) { return one.id == kNodeError && !toleratesErrors(policy); });
+    std::ranges::copy_if(faults.service.problems, std::back_inserter(problems),
+                         [&](const Problem& one) {
+                             return one.id == kNodeError && !toleratesErrors(policy)
+                                    && !excusesProblem(policy.repairs, one);
+                         });
     std::erase_if(problems, [&](const Problem& one) {
         return c.isInWork(one.node) || one.id == kNoSuccessor || one.id == kTwoOwners;
     });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Service.h"
 
+#include "core/quorum/Overrides.h"
 #include "core/quorum/Problems.h"
 
 #include <algorithm>
@@ -77,7 +78,7 @@ Policy withOverrides(Policy policy, const QStringList& overrides)
 bool isUnderRepair(const Assessment& assessment, const Policy& policy)
 {
     return std::ranges::any_of(assessment.service.problems, [&](const Problem& problem) {
-        return policy.repairs.contains(problem.id);
+        return excusesProblem(policy.repairs, problem);
     });
 }
 
@@ -98,7 +99,7 @@ std::vector<Problem> openProblems(const Assessment& assessment, const Policy& po
                                          || problem.id == kStoreUnreachable
                                          || (voter != nullptr && voter->state != VoterState::Ready);
         return problem.id == kNotReady || problem.id == kNodeError || problem.id == kLostSight
-               || policy.repairs.contains(problem.id) || (isStarting && followsFromDownNode)
+               || excusesProblem(policy.repairs, problem) || (isStarting && followsFromDownNode)
                || (problem.id == detail::kPeerUnreachable && policy.repairs.contains(kPartition))
                || (problem.id == kNoSuccessor && isUnderRepair(assessment, policy));
     });

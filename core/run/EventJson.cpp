@@ -276,6 +276,9 @@ QJsonObject startedJson(const event::Started& started)
     if (!started.overrides.isEmpty()) {
         object[QStringLiteral("overrides")] = QJsonArray::fromStringList(started.overrides);
     }
+    if (started.findings) {
+        object[QStringLiteral("findings")] = QJsonArray::fromStringList(*started.findings);
+    }
     return object;
 }
 
@@ -358,6 +361,9 @@ event::Started startedFrom(JsonReader& in)
     started.inspects = in.booleanOr("inspects", false);
     started.knownWarnings = in.strings("knownWarnings");
     started.overrides = in.strings("overrides");
+    if (in.has("findings")) {
+        started.findings = in.strings("findings");
+    }
     const QStringList accepted = in.strings("accepted");
     started.acceptedWarnings.assign(accepted.begin(), accepted.end());
     if (in.has("inherited")) {

@@ -52,6 +52,9 @@ struct Started {
     QStringList overrides{};     ///< IDs of checks
     QStringList knownWarnings{}; ///< IDs of the checks that warned when the run was scheduled
     std::optional<Inheritance> inherited{};
+    /// What `overrides` cover (findingsNamed). Up to release 0.6 there was no such list, and such a
+    /// run judges checks by their IDs alone.
+    std::optional<QStringList> findings{};
     bool operator==(const Started&) const = default;
 };
 /// The current snapshot. Each record's `attemptedAt` is when the last request to its node started.

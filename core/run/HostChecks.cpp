@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/HostChecks.h"
 
+#include "core/domain/Hooks.h"
 #include "core/procedure/Batches.h"
 #include "core/procedure/NodeTargets.h"
+#include "core/quorum/Overrides.h"
 #include "core/quorum/Service.h"
 #include "core/run/detail/Progress.h"
 #include "core/run/detail/Spans.h"
@@ -35,6 +37,14 @@ Text missingItemText(const QString& item)
                                  : Text::tr("%1 is no longer running");
 }
 
+/// A hook to skip, an item to do without, or an outage to accept. None can be seen in advance.
+bool namesOneThing(const QString& name)
+{
+    return name == kAllHooks || name.startsWith(kBeforeNode + QLatin1String(".d/"))
+           || name.startsWith(kAfterNode + QLatin1String(".d/")) || name.startsWith(kMissingItem)
+           || name == u"outage";
+}
+
 } // namespace
 
 bool isOverridable(const QString& check)
@@ -47,7 +57,33 @@ bool stillBlocks(const procedure::CheckResult& result, const QStringList& excuse
     const bool isRepaired =
         result.id == QLatin1String("host") && excused.contains(quorum::kNotReady);
     return result.blocks() && !isRepaired
-           && !(excused.contains(result.id) && isOverridable(result.id));
+           && !(procedure::excusesResult(excused, result) && isOverridable(result.id));
+}
+
+QStringList findingsNamed(const QStringList& names,
+                          const std::vector<procedure::CheckResult>& results,
+                          const std::vector<quorum::Problem>& problems)
+{
+    QStringList covered;
+    for (const QString& name : names) {
+        if (namesOneThing(name)) {
+            covered.append(name);
+            continue;
+        }
+        for (const procedure::CheckResult& result : results) {
+            if (result.outcome != procedure::CheckOutcome::Passed
+                && quorum::namesCheck(name, result.id) && isOverridable(result.id)) {
+                covered.append(procedure::findingKeyOf(result));
+            }
+        }
+        for (const quorum::Problem& problem : problems) {
+            if (quorum::namesCheck(name, problem.id) && isOverridable(problem.id)) {
+                covered.append(quorum::findingKey(problem.id, problem.node, problem.text));
+            }
+        }
+    }
+    covered.removeDuplicates();
+    return covered;
 }
 
 std::vector<NodeId> nodesToInspect(const procedure::Plan& plan)

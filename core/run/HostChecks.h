@@ -14,6 +14,12 @@ inline constexpr QLatin1String kCheckRound("check_round");
 /// Whether the result blocks although the procedure repairs, or the operator overrides, `excused`.
 [[nodiscard]] bool stillBlocks(const procedure::CheckResult& result, const QStringList& excused);
 
+/// What overriding the checks `names` covers: the keys of their findings among these results and
+/// problems (core/quorum/Overrides.h). A name that is no check, such as a hook's, stays as it is.
+[[nodiscard]] QStringList findingsNamed(const QStringList& names,
+                                        const std::vector<procedure::CheckResult>& results,
+                                        const std::vector<quorum::Problem>& problems = {});
+
 /// The nodes that some step of the plan disturbs.
 [[nodiscard]] std::vector<NodeId> nodesToInspect(const procedure::Plan& plan);
 /// Asks whether the node can come back from the steps for whose index `isWanted` holds, or from

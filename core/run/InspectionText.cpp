@@ -31,7 +31,8 @@ Text outcomeText(const RunView& view, const InspectionView& seen,
         return Text::tr("To be repaired by this run");
     }
     const auto given = std::ranges::find_if(view.overrides, [&](const OverrideView& each) {
-        return each.check == result.id && each.node.value_or(seen.node) == seen.node;
+        return procedure::excusesResult(each.covers, result)
+               && each.node.value_or(seen.node) == seen.node;
     });
     return result.blocks() && given != view.overrides.end()
                ? Text::tr("%1, overridden by %2").arg(word, given->by)

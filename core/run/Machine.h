@@ -146,7 +146,8 @@ struct EarlyCheck {
 
 /// The state of a run's safeguards.
 struct Watch {
-    bool inspects = false; ///< as in event::Started
+    bool inspects = false;       ///< as in event::Started
+    bool judgesFindings = false; ///< event::Started had `findings`
     std::map<NodeId, HostWatch> hosts{};
     NodeId asked{}; ///< the host that is being inspected
     /// Every action, pause and resume discards it.

@@ -416,14 +416,18 @@ CommandOffer overrideOffer(const Plan& plan, const RunState& state,
                            const procedure::CheckResult& check)
 {
     const std::optional<NodeId> node = detail::nodeOfOverride(plan, state);
+    Text consequence =
+        node ? Text::tr("The run ignores this check on %1. Your name is recorded").arg(node->value)
+             : Text::tr("The rest of the run ignores this check. Your name is recorded");
+    if (!detail::coveredAtPause(state, check.id, node).contains(check.id)) {
+        consequence = Text::tr("The run ignores what this check has found, but no later finding. "
+                               "Your name is recorded");
+    }
     return {.command = RunCommand::Override,
             .title = check.id.startsWith(kMissingItem)
                          ? Text::tr("Continue without %1").arg(check.id.section(u':', 1))
                          : Text::tr("Override \"%1\"").arg(check.id),
-            .consequence =
-                node ? Text::tr("The run ignores this check on %1. Your name is recorded")
-                           .arg(node->value)
-                     : Text::tr("The rest of the run ignores this check. Your name is recorded"),
+            .consequence = consequence,
             .check = check.id};
 }
 

@@ -136,6 +136,7 @@ struct Attention {
     Text detail{};
     bool reassures = false;             ///< `unharmed` would mislead during an outage
     std::optional<Unserved> unserved{}; ///< only in a view
+    QStringList findings{};             ///< the keys of all that `overridable` stands for
     [[nodiscard]] PauseReason reason() const { return pauseReasonOf(code); }
     [[nodiscard]] const PauseTraits& traits() const { return pauseTraits(reason()); }
     [[nodiscard]] bool isFailure() const { return traits().isFailure; }
@@ -183,6 +184,7 @@ struct OverrideView {
     std::optional<NodeId> node{}; ///< nullopt: on every node
     QString by{};
     TimePoint at{};
+    QStringList covers{}; ///< the keys of findings, or the check's ID for all of them
     bool operator==(const OverrideView&) const = default;
 };
 

@@ -36,10 +36,13 @@ void startRecovery(const UiContext& context, NoticeBar& progress, RecoveryQuesti
     question.request.start.onChecked = [checks](const service::CheckResults& found) {
         *checks = found;
     };
-    const auto retry = [&context, bar = QPointer(&progress),
-                        question](const QStringList& overrides) {
+    const auto retry = [&context, bar = QPointer(&progress), question,
+                        checks](const QStringList& overrides) {
         RecoveryQuestion again = question;
         again.request.start.overrides += overrides;
+        auto& shown = again.request.start.shownChecks;
+        shown = shown.value_or(service::CheckResults());
+        shown->insert(shown->end(), checks->begin(), checks->end());
         if (bar) {
             askRecovery(context, *bar, again); // the state may have changed meanwhile
         }

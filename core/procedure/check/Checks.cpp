@@ -2,6 +2,7 @@
 #include "core/procedure/check/Checks.h"
 
 #include "core/procedure/check/Catalogue.h"
+#include "core/quorum/Overrides.h"
 #include "core/quorum/Service.h"
 
 #include <algorithm>
@@ -91,7 +92,9 @@ bool isExcused(const detail::CheckInput& in, const detail::Finding& finding)
     if (finding.outcome == CheckOutcome::Passed || !finding.problem.isEmpty()) {
         return false;
     }
-    if (policy.repairs.contains(id) || (id == u"node-conditions" && toleratesErrors(policy))) {
+    const CheckResult found{id, {}, {}, finding.outcome, finding.node, finding.text, {}};
+    if (excusesResult(policy.repairs, found)
+        || (id == u"node-conditions" && toleratesErrors(policy))) {
         return true;
     }
     if (!isUnderRepair(in.assessment, policy)) {
@@ -127,6 +130,21 @@ CheckResult resultOf(const detail::CheckInput& in, const detail::Finding& findin
 }
 
 } // namespace
+
+QString findingKeyOf(const CheckResult& result)
+{
+    const bool hasAnswer = result.outcome == CheckOutcome::Failed;
+    return quorum::findingKey(result.id, result.node.value_or(NodeId{}),
+                              hasAnswer ? result.text : Text());
+}
+
+bool excusesResult(const QStringList& excused, const CheckResult& result)
+{
+    return !excused.isEmpty()
+           && (excused.contains(result.id) || excused.contains(findingKeyOf(result))
+               || (result.outcome == CheckOutcome::Unknown
+                   && excused.contains(quorum::findingKey(result.id, {}, {}))));
+}
 
 Text snapshotAdvice(const Plan& plan)
 {

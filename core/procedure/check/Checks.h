@@ -29,6 +29,12 @@ struct CheckResult {
     bool operator==(const CheckResult&) const = default;
 };
 
+/// As quorum::findingKey. Results without an answer count as one finding, whatever the cause.
+[[nodiscard]] QString findingKeyOf(const CheckResult& result);
+/// Whether the list has the result's ID or its key. A key without a node stands for the nodes whose
+/// answer a run has waited for in vain.
+[[nodiscard]] bool excusesResult(const QStringList& excused, const CheckResult& result);
+
 /// The code of "snapshot-taken" once a node runs the target version.
 inline constexpr QLatin1String kUpgradeBegun("upgrade-begun");
 

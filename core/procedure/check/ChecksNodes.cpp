@@ -3,6 +3,7 @@
 #include "core/domain/FindStaged.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/check/Catalogue.h"
+#include "core/quorum/Overrides.h"
 
 #include <algorithm>
 
@@ -66,17 +67,23 @@ std::optional<Finding> stagingProblem(const QString& name, const StagedPackage* 
 
 Findings checkConditions(const CheckInput& in)
 {
-    return eachNode(
-        in, Text::tr("No node reports an error"),
-        [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
-            for (const Condition& condition : self.conditions) {
-                if (condition.severity == Severity::Error) {
-                    return failed(
-                        Text::tr("%1 reports: %2").arg(in.nameOf(node.id), condition.text));
-                }
-            }
-            return std::nullopt;
-        });
+    return eachNode(in, Text::tr("No node reports an error"),
+                    [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
+                        std::optional<Finding> overridden; // it must not hide a later error
+                        for (const Condition& condition : self.conditions) {
+                            if (condition.severity != Severity::Error) {
+                                continue;
+                            }
+                            const Text text =
+                                Text::tr("%1 reports: %2").arg(in.nameOf(node.id), condition.text);
+                            if (!in.context.policy.repairs.contains(
+                                    quorum::findingKey(in.spec.id, node.id, text))) {
+                                return failed(text);
+                            }
+                            overridden = failed(text);
+                        }
+                        return overridden;
+                    });
 }
 
 /// Obsolete activation files left next to newer ones can cut users off. Source: docs/domain.md.

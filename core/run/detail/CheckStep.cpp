@@ -59,7 +59,7 @@ void judgeResults(Flow& flow, const std::vector<procedure::CheckResult>& results
         } else if (stillBlocks(result, excused)) {
             (result.outcome == CheckOutcome::Unknown ? unknown : blocking).add({result.id, line});
             failed.push_back(result);
-        } else if (result.blocks() || excused.contains(result.id)) {
+        } else if (result.blocks() || procedure::excusesResult(excused, result)) {
             notes.append(Text::tr("Continuing despite: %1").arg(result.text));
         } else if (result.severity == Severity::Warning) {
             std::ranges::count(state.acceptedWarnings, result.id) > 0 ? accepted.append(result.id)

@@ -41,7 +41,10 @@ Result<void> checkOverride(const std::vector<CommandOffer>& offers, const QStrin
             offered.append(offer.check);
         }
     }
-    if (offered.contains(check)) {
+    // "alarm" stands for each "alarm:NAME", but every missing item must be named.
+    if (std::ranges::any_of(offered, [&check](const QString& id) {
+            return id == check || (id.startsWith(check + u':') && !id.startsWith(kMissingItem));
+        })) {
         return {};
     }
     return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
@@ -186,7 +189,8 @@ bool Commands::obey(const event::Commanded& commanded)
         break;
     case RunCommand::Override: {
         const std::optional<NodeId> node = nodeOfOverride(m_plan, m_state);
-        m_state.watch.overrides.push_back({*commanded.value, node, commanded.by, m_flow.now()});
+        m_state.watch.overrides.push_back({*commanded.value, node, commanded.by, m_flow.now(),
+                                           coveredAtPause(m_state, *commanded.value, node)});
         if (isAtFailedHook(m_plan, m_state)) {
             m_state.stage = Stage::Look;
         }

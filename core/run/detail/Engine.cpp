@@ -4,6 +4,7 @@
 #include "core/base/Refusal.h"
 #include "core/base/Text.h"
 #include "core/domain/RunRecord.h"
+#include "core/quorum/Overrides.h"
 #include "core/run/Checkpoint.h"
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Batch.h"
@@ -133,10 +134,13 @@ bool Engine::handle(const event::Started& started)
     }
     m_state.startedBy = started.startedBy;
     m_state.watch.inspects = started.inspects;
+    m_state.watch.judgesFindings = started.findings.has_value();
     for (const QString& check : started.overrides) {
         if (isOverridable(check)) {
-            m_state.watch.overrides.push_back(
-                {check, std::nullopt, started.startedBy, m_flow.now()});
+            m_state.watch.overrides.push_back({check, std::nullopt, started.startedBy, m_flow.now(),
+                                               started.findings
+                                                   ? quorum::keysOfCheck(*started.findings, check)
+                                                   : QStringList(check)});
         }
     }
     m_state.startedAt = m_flow.now();

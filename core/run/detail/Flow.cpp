@@ -3,6 +3,7 @@
 
 #include "core/domain/Hooks.h"
 #include "core/domain/KeptNode.h"
+#include "core/quorum/Overrides.h"
 #include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Batch.h"
@@ -368,6 +369,42 @@ void Flow::offerOverrides(const std::vector<procedure::CheckResult>& failed)
             offered.push_back(result);
         }
     }
+    if (!m_state.watch.judgesFindings) {
+        return;
+    }
+    // The results name a problem once, although several nodes may report it.
+    const std::vector<quorum::Problem> problems =
+        m_state.live.snapshot && !m_state.schedule ? quorum::findFaults(reading()).service.problems
+                                                   : std::vector<quorum::Problem>();
+    QStringList names;
+    std::ranges::transform(offered, std::back_inserter(names), &procedure::CheckResult::id);
+    m_state.attention->findings += findingsNamed(names, failed, problems);
+}
+
+void Flow::offerLaterProblems()
+{
+    if (!m_state.watch.judgesFindings || m_state.watch.overrides.empty()
+        || !m_state.live.snapshot) {
+        return;
+    }
+    const QStringList covered = overridesFor(m_state);
+    std::vector<procedure::CheckResult> later;
+    for (const quorum::Problem& problem : quorum::findFaults(reading()).service.problems) {
+        const auto isNamed = [&problem](const OverrideView& given) {
+            return quorum::namesCheck(given.check.section(u':', 0, 0), problem.id);
+        };
+        if (std::ranges::any_of(m_state.watch.overrides, isNamed)
+            && !quorum::excusesProblem(covered, problem)) {
+            later.push_back({problem.id,
+                             {},
+                             Severity::Error,
+                             procedure::CheckOutcome::Failed,
+                             problem.node,
+                             problem.text,
+                             {}});
+        }
+    }
+    offerOverrides(later);
 }
 
 void Flow::offerIfAwaited(const QString& reason, const QString& check)
@@ -414,9 +451,12 @@ void Flow::limitPassed()
     case Stage::Preflight:
     case Stage::Compare: stop(PauseReason::InspectionSilent); return;
     case Stage::Sent:
-    case Stage::Follow:
+    case Stage::Follow: stop(PauseReason::LimitPassed); return;
     case Stage::WaitBack:
-    case Stage::WaitReady: stop(PauseReason::LimitPassed); return;
+    case Stage::WaitReady:
+        stop(PauseReason::LimitPassed);
+        offerLaterProblems();
+        return;
     case Stage::Idle:
     case Stage::Between:
     case Stage::RetryPause:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Goal.h"
 
+#include "core/quorum/Overrides.h"
 #include "core/quorum/Service.h"
 #include "core/run/detail/Inspector.h"
 
@@ -33,7 +34,7 @@ Wait unrepaired(Flow& flow)
         const bool isOurs =
             problem.isOutage || (problem.node.isEmpty() ? !isPartial : !isOfOtherNode(problem));
         if (isOurs && wanted.contains(problem.id)
-            && !overridesFor(flow.state()).contains(problem.id)) {
+            && !quorum::excusesProblem(overridesFor(flow.state()), problem)) {
             left.add({kUnrepaired + problem.id, problem.text});
         }
     }

@@ -4,6 +4,7 @@
 #include "core/domain/ClusterSize.h"
 #include "core/domain/Hooks.h"
 #include "core/procedure/NodeTargets.h"
+#include "core/quorum/Overrides.h"
 #include "core/quorum/Service.h"
 #include "core/run/detail/Parallel.h"
 #include "core/run/detail/SafeEnd.h"
@@ -31,10 +32,24 @@ QStringList overridesFor(const RunState& state, const std::optional<NodeId>& nod
     QStringList checks;
     for (const OverrideView& given : state.watch.overrides) {
         if (!given.node || given.node == node) {
-            checks.append(given.check);
+            checks += given.covers;
         }
     }
     return checks;
+}
+
+QStringList coveredAtPause(const RunState& state, const QString& check,
+                           const std::optional<NodeId>& node)
+{
+    // A script that words its finding differently each time could otherwise never be overridden.
+    const bool isRepeated =
+        node && std::ranges::any_of(state.watch.overrides, [&](const OverrideView& given) {
+            return given.check == check && given.node == node;
+        });
+    if (!state.watch.judgesFindings || isRepeated || !state.attention) {
+        return {check};
+    }
+    return quorum::keysOfCheck(state.attention->findings, check);
 }
 
 bool isAtFailedHook(const Plan& plan, const RunState& state)

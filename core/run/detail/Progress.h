@@ -27,8 +27,11 @@ inline constexpr QLatin1String kRefreshing("refreshing");
 const StepProgress& progressAt(const RunState& state, int index);
 /// Whether the plan may work on nodes that are down.
 bool repairsNodes(const procedure::Plan& plan);
-/// The checks that the operator has overridden for this node, or for all nodes.
+/// What the operator's overrides cover on this node, or on all nodes (core/quorum/Overrides.h).
 QStringList overridesFor(const RunState& state, const std::optional<NodeId>& node = {});
+/// What overriding this check at the present pause would cover.
+QStringList coveredAtPause(const RunState& state, const QString& check,
+                           const std::optional<NodeId>& node);
 bool isAtFailedHook(const procedure::Plan& plan, const RunState& state);
 /// The node to which an override would apply now; nullopt: all.
 std::optional<NodeId> nodeOfOverride(const procedure::Plan& plan, const RunState& state);

@@ -131,7 +131,7 @@ void ScheduledStart::judge(const std::vector<procedure::CheckResult>& checks)
     TextList lines;
     for (const procedure::CheckResult& result : checks) {
         const bool isNewWarning = result.severity == Severity::Warning
-                                  && !excused.contains(result.id)
+                                  && !procedure::excusesResult(excused, result)
                                   && !m_state.schedule->knownWarnings.contains(result.id)
                                   && std::ranges::count(m_state.acceptedWarnings, result.id) == 0;
         if (isNewWarning || result.blocks()) { // the admission has applied the overrides
@@ -173,7 +173,8 @@ bool ScheduledStart::obey(const event::Commanded& commanded)
     } else {
         if (command == RunCommand::Override) {
             m_state.watch.overrides.push_back(
-                {*commanded.value, std::nullopt, commanded.by, m_flow.now()});
+                {*commanded.value, std::nullopt, commanded.by, m_flow.now(),
+                 coveredAtPause(m_state, *commanded.value, std::nullopt)});
         }
         m_state.schedule->dueAt = std::max(m_state.schedule->dueAt, m_flow.now());
         m_state.schedule->obstacle = {};

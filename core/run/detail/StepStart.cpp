@@ -6,6 +6,7 @@
 #include "core/domain/OnlyVoter.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/check/Checks.h"
+#include "core/quorum/Overrides.h"
 #include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Batch.h"
@@ -98,6 +99,7 @@ void refuseToLeave(Flow& flow, const Text& why, const std::vector<quorum::Proble
         return;
     }
     pauseOnceSettled(flow, PauseReason::GateRefused, why);
+    flow.offerLaterProblems();
     for (const quorum::Problem& problem : problems) {
         procedure::CheckResult check;
         check.id = problem.id;
@@ -115,11 +117,12 @@ std::optional<quorum::Problem> ownProblem(Flow& flow, const NodeId& node)
     const NodeSelf& self = record->last->self;
     const QStringList accepted = overridesFor(flow.state());
     const auto error = std::ranges::find(self.conditions, Severity::Error, &Condition::severity);
-    if (error != self.conditions.end() && !accepted.contains(quorum::kNodeError)) {
+    if (error != self.conditions.end()
+        && !quorum::excusesAnyOn(accepted, quorum::kNodeError, node)) {
         return quorum::Problem{quorum::kNodeError, node, error->text};
     }
     if (!self.service.serving.value_or(true) && !flow.plan().cutsUsersOff
-        && !accepted.contains(quorum::kNotServing)) {
+        && !quorum::excusesAnyOn(accepted, quorum::kNotServing, node)) {
         return quorum::Problem{quorum::kNotServing, node, self.service.servingReason};
     }
     return std::nullopt;

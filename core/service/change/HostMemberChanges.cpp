@@ -4,6 +4,7 @@
 #include "core/base/VisibleText.h"
 #include "core/domain/SshHost.h"
 #include "core/platform/feature/HostMembers.h"
+#include "core/run/HostChecks.h"
 #include "core/service/change/ChangeErrors.h"
 #include "core/service/change/CommandChecks.h"
 #include "core/service/change/CommandStep.h"
@@ -224,7 +225,8 @@ struct HostStepWriter {
         step.refusal = command.handsOver ? refusal : std::exchange(refusal, {});
         step.limit = wish.staysMember ? kReinitialiseLimit : kMemberStepLimit;
         step.remedy = remedy;
-        if (const auto departure = departureOf(able, wish); departure && change.steps.empty()) {
+        if (auto departure = departureOf(able, wish); departure && change.steps.empty()) {
+            departure->overrides = run::findingsNamed(wish.overrides, wish.checks);
             guardDeparture(step, cluster, *departure);
         }
         change.steps.push_back(std::move(step));

@@ -2,6 +2,7 @@
 #include "core/service/cluster/CheckVerdict.h"
 
 #include "core/domain/ClusterSize.h"
+#include "core/quorum/Overrides.h"
 #include "core/run/HostChecks.h"
 #include "core/system/HostChecks.h"
 
@@ -17,7 +18,7 @@ using procedure::CheckResult;
 std::vector<CheckResult> withExcused(std::vector<CheckResult> results, const QStringList& ids)
 {
     for (CheckResult& result : results) {
-        if (result.blocks() && !run::stillBlocks(result, ids)) {
+        if (result.blocks() && !run::stillBlocks(result, ids + run::findingsNamed(ids, {result}))) {
             result.severity = Severity::Info;
         }
     }
@@ -34,6 +35,19 @@ Result<void> checkOverrides(const QStringList& ids)
         ErrorKind::Validation, QStringLiteral("not-overridable"),
         Text::tr("\"%1\" is part of the quorum rule, which cannot be overridden").arg(*rule),
         Text::tr("Restore the unavailable nodes first"));
+}
+
+QStringList coveredFindings(const QStringList& names, const std::vector<CheckResult>& shown,
+                            const quorum::Assessment& now)
+{
+    std::vector<quorum::Problem> problems = now.service.problems;
+    std::erase_if(problems, [&shown](const quorum::Problem& problem) {
+        return std::ranges::none_of(shown, [&problem](const CheckResult& result) {
+            return quorum::findingKey(result.id, {}, result.text)
+                   == quorum::findingKey(problem.id, {}, problem.text);
+        });
+    });
+    return run::findingsNamed(names, shown, problems);
 }
 
 bool isFinding(const CheckResult& result)

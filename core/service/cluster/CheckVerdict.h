@@ -5,12 +5,19 @@
 
 namespace quorate::service {
 
-/// The results, in which those that are repaired or overridden are only notices.
+/// The results, in which those that are repaired or overridden are only notices. `ids` are
+/// names of checks, or keys of findings.
 [[nodiscard]] std::vector<procedure::CheckResult>
 withExcused(std::vector<procedure::CheckResult> results, const QStringList& ids);
 
 /// Validation error "not-overridable" if one of them is the quorum rule.
 [[nodiscard]] Result<void> checkOverrides(const QStringList& ids);
+
+/// What overriding the checks `names` covers, for an operator who saw `shown`. It includes the
+/// reports of the same problems by further nodes, which the results leave out.
+[[nodiscard]] QStringList coveredFindings(const QStringList& names,
+                                          const std::vector<procedure::CheckResult>& shown,
+                                          const quorum::Assessment& now);
 
 /// The check has found something, or got no answer.
 [[nodiscard]] bool isFinding(const procedure::CheckResult& result);

@@ -7,6 +7,7 @@
 #include "core/os/Workstation.h"
 #include "core/platform/LeaseRefusal.h"
 #include "core/quorum/Service.h"
+#include "core/run/HostChecks.h"
 #include "core/service/change/ActChecks.h"
 #include "core/service/change/ActWords.h"
 #include "core/service/change/ChangeErrors.h"
@@ -225,8 +226,16 @@ std::optional<Error> ClusterActs::refusalBeforehand(const NodeId& node, const Ac
 Async<CheckResults> ClusterActs::checkAct(const NodeId& node, const Act& act)
 {
     const auto refusal = refusalBeforehand(node, act);
-    return refusal ? ready<CheckResults>(fail(*refusal))
-                   : checksBeforeAct(m_context, m_service, node, act);
+    if (refusal) {
+        return ready<CheckResults>(fail(*refusal));
+    }
+    return andThen(checksBeforeAct(m_context, m_service, node, act),
+                   [self = QPointer(this), node](const CheckResults& results) {
+                       if (self) {
+                           self->m_shownChecks[node] = results;
+                       }
+                       return Result<CheckResults>(results);
+                   });
 }
 
 Async<OperationStatus> ClusterActs::perform(NodeId node, Act act, const QStringList& overrides)
@@ -275,7 +284,9 @@ Async<OperationStatus> ClusterActs::performPrepared(const NodeId& node, const Ac
     step.byHand = able.isByHand(act);
     step.canStop = step.byHand || able.canStop(act);
     step.limit = step.byHand ? kByHandLimit : timesOf(act).limit;
-    addHostChecks(m_context, m_service, overrides, step);
+    const QStringList covered =
+        coveredFindings(overrides, m_shownChecks[node], status()->assessment);
+    addHostChecks(m_context, m_service, covered, step);
     step.title = titleWithOverrides(step.title, overrides);
     std::vector<ChangeStep> steps = withDuties(m_context, m_service, step);
     const bool returns = std::holds_alternative<act::Reboot>(act)
@@ -283,8 +294,7 @@ Async<OperationStatus> ClusterActs::performPrepared(const NodeId& node, const Ac
                          || std::holds_alternative<act::Resume>(act);
     addHookSteps(steps, m_service,
                  {node, actName(act), step.leaving.has_value(), returns, overrides});
-    ChangeRun* work =
-        newRun(QStringLiteral("act"), {.title = step.title, .steps = steps}, overrides);
+    ChangeRun* work = newRun(QStringLiteral("act"), {.title = step.title, .steps = steps}, covered);
     m_acts.push_back(work);
     connect(work, &ChangeRun::changed, this,
             [this, work] { Q_EMIT m_service.actChanged(progressOf(*work)); });
@@ -459,8 +469,9 @@ Async<int> ClusterActs::startChange(Change change)
     if (steps == 0) {
         return ready<int>(0);
     }
-    const QStringList overrides = change.overrides;
-    m_change = newRun(QStringLiteral("change"), std::move(change), overrides);
+    const QStringList covered =
+        run::findingsNamed(change.overrides, {}, status()->assessment.service.problems);
+    m_change = newRun(QStringLiteral("change"), std::move(change), covered);
     connect(m_change, &ChangeRun::changed, this,
             [this] { Q_EMIT m_service.changeProgressed(m_change->progress()); });
     connect(m_change, &ChangeRun::ended, this, [this] {

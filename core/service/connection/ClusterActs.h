@@ -63,6 +63,8 @@ private:
     std::vector<ChangeRun*> m_acts; ///< children
     ChangeRun* m_change = nullptr;  ///< child
     std::vector<store::OpenAct> m_cutShort;
+    /// The last results of checkAct for each node. An override covers no others.
+    std::map<NodeId, std::vector<procedure::CheckResult>> m_shownChecks;
 };
 
 } // namespace quorate::service

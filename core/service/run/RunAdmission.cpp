@@ -7,6 +7,7 @@
 #include "core/procedure/plan/Planner.h"
 #include "core/procedure/plan/Revisions.h"
 #include "core/quorum/Service.h"
+#include "core/run/HostChecks.h"
 #include "core/service/change/Inspect.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/cluster/StatusWords.h"
@@ -125,6 +126,7 @@ Async<RunId> RunAdmission::start(StartRequest request)
                     return;
                 }
                 request.plan = found->plan;
+                request.findings = found->findings;
                 for (const Consent& consent : known.consents) {
                     if (consent.kind == Consent::Kind::Check && request.plan.window.earliestStart) {
                         request.knownWarnings.append(consent.id);
@@ -214,7 +216,12 @@ void RunAdmission::runChecks(const StartRequest& request, Occasion occasion,
         procedure::CheckContext context;
         context.now = m_context.clock->now();
         context.targetVersion = request.plan.targetVersion;
-        context.policy = quorum::withOverrides(request.plan.policy, request.overrides);
+        // A script's names stand for what is found now. A scheduled run passes keys instead.
+        const quorum::Assessment& now = (*status)->assessment;
+        const QStringList excused =
+            request.shownChecks ? coveredFindings(request.overrides, *request.shownChecks, now)
+                                : request.overrides;
+        context.policy = quorum::withOverrides(request.plan.policy, excused);
         if (package) {
             context.package = package->id();
             context.packageSha256 = package->sha256;
@@ -235,13 +242,14 @@ void RunAdmission::runChecks(const StartRequest& request, Occasion occasion,
             out.resolve(fail(plan.error()));
             return;
         }
-        StartRequest admitted = request;
-        admitted.plan = *plan;
         deliver(inspectPlan(m_context, *service, *plan, checks), this,
-                [admitted, package, out](const Result<CheckResults>& all) {
+                [plan, package, request, excused, problems = now.service.problems,
+                 out](const Result<CheckResults>& all) {
                     out.resolve(all.map([&](const CheckResults& results) {
-                        return Examined{admitted.plan, package,
-                                        withExcused(results, admitted.overrides)};
+                        return Examined{*plan, package, withExcused(results, excused),
+                                        request.shownChecks
+                                            ? excused
+                                            : run::findingsNamed(excused, results, problems)};
                     }));
                 });
     });

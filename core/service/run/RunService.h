@@ -37,6 +37,9 @@ struct StartRequest {
     std::shared_ptr<const run::Inheritance> inherited{}; ///< set by TakeOvers
     /// Gets the results of the checks, also if they block the run.
     std::function<void(const std::vector<procedure::CheckResult>&)> onChecked{};
+    /// The results that the operator saw when choosing `overrides`; nullopt: those of the start.
+    std::optional<std::vector<procedure::CheckResult>> shownChecks{};
+    QStringList findings{}; ///< what `overrides` cover; set by the admission
 };
 
 /// The runs of all clusters; they continue regardless of the windows. Lives on the GUI thread.

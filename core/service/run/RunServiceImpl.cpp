@@ -268,9 +268,9 @@ Result<RunId> RunServiceImpl::begin(const RunId& id, const StartRequest& request
     Result<void> started = m_context.store.journal().createRun(row);
     m_book.entries().insert(m_book.entries().begin(), {row, {}});
     if (started) {
-        started =
-            (*driven)->runner->start(request.acceptedWarnings, row.startedBy, request.overrides,
-                                     request.knownWarnings, request.inherited.get());
+        started = (*driven)->runner->start(request.acceptedWarnings, row.startedBy,
+                                           request.overrides, request.knownWarnings,
+                                           request.inherited.get(), request.findings);
     }
     if (!started) {
         m_driven.erase(row.id);

@@ -97,7 +97,8 @@ Runner::~Runner()
 
 Result<void> Runner::start(const std::vector<QString>& acceptedWarnings, const QString& startedBy,
                            const QStringList& overrides, const QStringList& knownWarnings,
-                           const run::Inheritance* inherited)
+                           const run::Inheritance* inherited,
+                           const std::optional<QStringList>& findings)
 {
     if (m_loaded || m_state.phase != run::RunPhase::Ready) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-started"),
@@ -114,7 +115,8 @@ Result<void> Runner::start(const std::vector<QString>& acceptedWarnings, const Q
                                   .overrides = overrides,
                                   .knownWarnings = knownWarnings,
                                   .inherited = inherited != nullptr ? std::optional(*inherited)
-                                                                    : std::nullopt})) {
+                                                                    : std::nullopt,
+                                  .findings = findings})) {
         return fail(
             m_journalError.value_or(makeError(ErrorKind::Internal, QStringLiteral("not-started"),
                                               Text::tr("The run did not start"))));

@@ -54,7 +54,8 @@ public:
     [[nodiscard]] Result<void> start(const std::vector<QString>& acceptedWarnings,
                                      const QString& startedBy, const QStringList& overrides = {},
                                      const QStringList& knownWarnings = {},
-                                     const run::Inheritance* inherited = nullptr);
+                                     const run::Inheritance* inherited = nullptr,
+                                     const std::optional<QStringList>& findings = {});
     /// Reads the journal and shows the run as having no driver, without contacting the cluster.
     /// Errors: Storage "journal-broken", "journal-of-another-plan"; NotFound "no-journal".
     [[nodiscard]] Result<void> load(run::ReplayCache* cache = nullptr);

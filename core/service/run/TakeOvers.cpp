@@ -2,6 +2,8 @@
 #include "core/service/run/TakeOvers.h"
 
 #include "core/run/Checkpoint.h"
+#include "core/run/HostChecks.h"
+#include "core/service/change/Inspect.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/plan/UpgradeServiceImpl.h"
@@ -164,7 +166,27 @@ private:
             [this](const platform::StoredRun& stored) { inherit(stored.record, &Attempt::begin); });
     }
 
+    /// Overrides cover what the checks find now.
     void begin()
+    {
+        if (m_request.overrides.isEmpty()) {
+            beginDespite({});
+            return;
+        }
+        procedure::CheckContext context;
+        context.now = m_owner.m_context.clock->now();
+        context.targetVersion = m_offer.plan.targetVersion;
+        const StatusPtr status = m_cluster->status();
+        after<CheckResults>(
+            inspectPlan(m_owner.m_context, *m_cluster, m_offer.plan,
+                        procedure::runChecks(m_offer.plan.checks, *status->snapshot, context)),
+            [this, status](const CheckResults& results) {
+                beginDespite(run::findingsNamed(m_request.overrides, results,
+                                                status->assessment.service.problems));
+            });
+    }
+
+    void beginDespite(const QStringList& findings)
     {
         run::Lineage& lineage = m_inherited.lineage;
         lineage.notes.append(Text::tr("This run continues run %1, which %2 took over from %3")
@@ -186,6 +208,7 @@ private:
         StartRequest request;
         request.plan = m_offer.plan;
         request.overrides = m_request.overrides;
+        request.findings = findings;
         request.inherited = std::make_shared<const run::Inheritance>(m_inherited);
         finish(m_owner.m_begin(m_epoch.run, request));
     }

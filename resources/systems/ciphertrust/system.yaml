@@ -36,10 +36,10 @@ poll:
     errors: {request: {url: /api/v1/cluster/errors}}
     alarms:
       request:
-        url: /api/v1/system/alarms?state=on&limit=100
+        url: /api/v1/system/alarms?limit=100
         pages:
           items: .json.resources // []
-          next: select(.count < .json.total) | "/api/v1/system/alarms?state=on&limit=100&skip=\(.count)"
+          next: select(.count < .json.total) | "/api/v1/system/alarms?limit=100&skip=\(.count)"
     host:
       run: |
         echo "unit=$(systemctl is-active keysecure)"
@@ -64,10 +64,21 @@ poll:
     | [$services.services[]? | select(.status | IN("started", "disabled") | not) | .name] as $stopped
     | ([.members | body | .resources[]? | select(.isThisNode | not)
         | {(.nodeID): (.status.description // "" | test("^\\s*(ready|joining)"; "i"))}] | add // {}) as $peers
-    | [.alarms | select(.ok) | .json[]? | select(.severity | IN("info", "notice") | not)
-       | {id: (if .name == "Cluster Node Down" then "cluster-error" else "alarm" end),
-          critical: (.severity | IN("critical", "alert", "emergency")),
-          text: "The alarm \"\(.name)\" is on (\(.severity), from \(.source))."}] as $alarms
+    | ([$node, $info.name, "localhost", "127.0.0.1", null, ""]
+       + [.members | body | .resources[]? | .host, .nodeID, (.publicAddress | strings | sub("^https://"; ""))]) as $servers
+    | (.members.ok or $alone) as $knows_servers
+    | [.alarms | select(.ok) | .json[]? | select(.state != "off" and (.severity | IN("info", "notice") | not))
+       | (.name | tostring) as $name
+       # A member may have an address that is not listed, so the names of the appliance's own alarms count too.
+       | ($knows_servers and (.source | IN($servers[]) | not)
+          and ($name | test("^(HSM|Disk|NAE|KMIP|Cluster|Licen[sc]e)"; "i") | not)) as $of_client
+       # A reboot renews this certificate, so its alarm must not forbid one.
+       | ($name == "Cluster Node Certificate Expiration") as $needs_reboot
+       | {id: (if $name == "Cluster Node Down" then "cluster-error"
+               else "alarm:" + ($name | ascii_downcase | [scan("[a-z0-9]+")] | join("-")) end),
+          critical: ((.severity | IN("critical", "alert", "emergency")) and (.state == "unknown" or $of_client or $needs_reboot | not)),
+          text: ("The alarm \"\($name)\" is \(if .state == "unknown" then "in an unknown state" else "on" end) (\(.severity), from \(.source))."
+            + if $needs_reboot then " Reboot that node to renew the certificate." else "" end)}] as $alarms
     | {ready: ($reason == null), reason: $reason,
        serving: (if $reason then null else all($stopped[]; test("^(web|nae|kmip)") | not) end),
        servingReason: "Not started: \($stopped | join(", "))",

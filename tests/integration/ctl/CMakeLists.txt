@@ -12,6 +12,7 @@ quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 
     MemberTest.cpp
     OnlyVoterTest.cpp
     OutputTest.cpp
+    OverrideTest.cpp
     PackageTest.cpp
     ProductTest.cpp
     ReplicationTest.cpp

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Host checks, overrides, cancelling, silence, interruptions and the point of no return.
+#include "core/run/HostChecks.h"
 #include "core/run/InspectionText.h"
 #include "tests/support/Test.h"
 #include "tests/unit/run/RunPlans.h"
@@ -21,7 +22,7 @@ protected:
         }
         EXPECT_TRUE(sameProgress(replayed, bench.state));
     }
-    void start(const QStringList& overrides = {})
+    void start(const QStringList& overrides = {}, const std::optional<QStringList>& findings = {})
     {
         bench.state = initialState(bench.plan, bench.state.id);
         bench.feed(event::Started{bench.state.id,
@@ -30,7 +31,10 @@ protected:
                                   {},
                                   EngineVersion::Current,
                                   !bench.plan.cluster.rules.empty(),
-                                  overrides});
+                                  overrides,
+                                  {},
+                                  {},
+                                  findings});
         bench.feed(event::LeaseAnswered{false, std::optional<TimePoint>()});
     }
     /// Runs until the run stops, or has sent an act with this title.
@@ -161,6 +165,35 @@ TEST_F(Safeguards, AnOverrideAppliesToOneCheckOnOneHost)
     go();
     EXPECT_EQ(view().sentence.english(), u"The preflight checks failed on node-2: Finding"_s);
     EXPECT_EQ(view().overrides.at(1).by, u"anna"_s);
+}
+
+TEST_F(Safeguards, AnOverrideCoversWhatWasSeenWhateverItsFigures)
+{
+    before.checks = {check(u"space"_s)};
+    Text& said = before.checks.front().text;
+    said = u"/var has 1.1 GB free at 10:15:02 (/tmp/tmp.aB3dE5gH7j)"_s;
+    start({u"space"_s}, findingsNamed({u"space"_s}, before.checks));
+    said = u"/var has 900 MB free at 10:16:40 (/tmp/tmp.Zy9xW7vU5t)"_s;
+    go(u"Install"_s);
+    EXPECT_EQ(bench.attention(), QString());
+    bench.succeed();
+    said = u"/boot has 900 MB free"_s;
+    go();
+    EXPECT_EQ(bench.attention(), u"preflight-failed"_s);
+}
+
+TEST_F(Safeguards, OnlyASecondOverrideAtAPauseCoversTheWholeCheckOnThatHost)
+{
+    before.checks = {check(u"space"_s)};
+    start({}, QStringList());
+    for (const QString& later : {u"Another"_s, u"A third"_s}) {
+        go();
+        EXPECT_EQ(log.count(u"Install"_s), 0);
+        EXPECT_TRUE(give(RunCommand::Override, u"space"_s));
+        before.checks.front().text = later;
+    }
+    go();
+    EXPECT_EQ(view().sentence.english(), u"The preflight checks failed on node-2: A third"_s);
 }
 
 TEST_F(Safeguards, AQuorumRuleIsNeitherOverriddenNorRepaired)

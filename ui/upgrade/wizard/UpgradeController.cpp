@@ -522,6 +522,7 @@ void UpgradeController::startRun()
     start.plan = *m_plan;
     start.acceptedWarnings.assign(m_accepted.begin(), m_accepted.end());
     start.overrides = m_overrides;
+    start.shownChecks = m_checks;
     start.consented = hasConsent();
     if (disconnectsUsers(*m_plan) && start.consented) {
         start.acceptedWarnings.emplace_back(kUsersCutOff);
