@@ -57,6 +57,8 @@ struct HostCheck {
     QStringList after{};
     Severity severity = Severity::Error;
     QString hostKind{}; ///< if set, any ready node of this kind runs it for the node
+    /// What follows if it cannot be made.
+    enum class Doubt { Note, NeedsConsent, Expected } doubt = Doubt::Note;
 };
 
 /// The kind in a `host` of the form "any KIND"; otherwise empty.

@@ -209,6 +209,7 @@ std::vector<HostCheck> standardChecks(const Definition& definition, const Coming
         })) {
         all.push_back(standardCheck("configuration", "restart", word("check_no_validator"),
                                     Text::tr("The configuration on disk is valid"), {}));
+        all.back().doubt = HostCheck::Doubt::Expected;
     }
     if (definition.source.find(word("service")) != nullptr) {
         all.push_back(standardCheck(

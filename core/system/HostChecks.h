@@ -11,9 +11,6 @@ inline constexpr int kNotVerifiedStatus = 213;
 inline constexpr int kNotApplicableStatus = 214;
 inline constexpr int kUnknownStatus = 216;
 
-/// The code in the result of a definition's check with the severity "warning".
-inline constexpr QLatin1String kNeedsAcceptance("needs-acceptance");
-
 /// The standard check that prints the inventory.
 inline constexpr QLatin1String kInventoryCheck("inventory");
 

@@ -358,7 +358,7 @@ case_single() {
   await_healthy
 
   note "no pod runs through a minor upgrade of its kubelet"
-  with_stabilisation ctl upgrade --to "$new" --yes "${accept[@]}"
+  with_stabilisation ctl upgrade --to "$new" --yes "${accept[@]}" --accept pods-deleted
   expect_version "$new"
   kubectl rollout status deployment web --timeout 2m
   expect_different "the pods" "$(web_pods)" "$pods"

@@ -299,4 +299,28 @@ test_most_advanced() {
   refuses 'different histories' most_advanced
 }
 
+status_of() { if call "$@" >/dev/null 2>&1; then echo 0; else echo $?; fi; }
+
+test_backup_check_needs_consent_only_while_postgresql_runs() {
+  use_definition patroni <<'STAND_INS'
+patroni_status() { echo "$patroni_state"; }
+STAND_INS
+  kind=database installed_by=container patroni_state=running
+  equal "$(status_of postgres_check_if_up postgres_check_backups)" 213
+  patroni_state=stopped
+  equal "$(status_of postgres_check_if_up postgres_check_backups)" 214
+}
+
+test_only_node_loses_its_pods_in_a_minor_upgrade() {
+  use_definition kubeadm <<'STAND_INS'
+kube() { echo "$listed"; }
+STAND_INS
+  listed=v1.33.4 target_version=1.34.3
+  refuses 'its pods are deleted' check_only_node
+  target_version=1.33.5
+  equal "$(status_of check_only_node)" 214
+  listed='v1.33.4 v1.33.4' target_version=1.34.3
+  equal "$(status_of check_only_node)" 214
+}
+
 run_tests "$@"

@@ -47,7 +47,7 @@ using CheckFunction = Findings (*)(const CheckInput&);
 Finding passed(const Text& text);
 Finding failed(const Text& text, const std::optional<NodeId>& node = std::nullopt);
 Finding unknown(const Text& text, const std::optional<NodeId>& node = std::nullopt);
-Finding notVerified(const Text& text);
+Finding notVerified(const Text& text); ///< the system never reports what the check needs
 
 // About single nodes (ChecksNodes.cpp).
 Findings checkConditions(const CheckInput& in);

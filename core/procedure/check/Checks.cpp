@@ -47,7 +47,10 @@ Finding unknown(const Text& text, const std::optional<NodeId>& node)
 {
     return {CheckOutcome::Unknown, node, text};
 }
-Finding notVerified(const Text& text) { return {CheckOutcome::NotVerified, std::nullopt, text}; }
+Finding notVerified(const Text& text)
+{
+    return {CheckOutcome::NotVerified, std::nullopt, text, {}, kNeverVerifiable};
+}
 
 } // namespace detail
 
@@ -144,6 +147,21 @@ bool excusesResult(const QStringList& excused, const CheckResult& result)
            && (excused.contains(result.id) || excused.contains(findingKeyOf(result))
                || (result.outcome == CheckOutcome::Unknown
                    && excused.contains(quorum::findingKey(result.id, {}, {}))));
+}
+
+bool needsAcceptance(const CheckResult& result)
+{
+    return result.severity == Severity::Warning && result.outcome != CheckOutcome::Passed
+           && result.code == kNeedsAcceptance;
+}
+
+CheckResult asBlocking(CheckResult result)
+{
+    result.severity = Severity::Error;
+    if (result.outcome == CheckOutcome::NotVerified) {
+        result.outcome = CheckOutcome::Unknown;
+    }
+    return result;
 }
 
 Text snapshotAdvice(const Plan& plan)

@@ -35,6 +35,17 @@ struct CheckResult {
 /// answer a run has waited for in vain.
 [[nodiscard]] bool excusesResult(const QStringList& excused, const CheckResult& result);
 
+/// The code of a finding that the operator must accept: that of a definition's check with the
+/// severity "warning", or that a check against a loss cannot be made.
+inline constexpr QLatin1String kNeedsAcceptance("needs-acceptance");
+/// The code of a check that can never be made on this system.
+inline constexpr QLatin1String kNeverVerifiable("never-verifiable");
+
+/// A warning that a script too must accept.
+[[nodiscard]] bool needsAcceptance(const CheckResult& result);
+/// The result as an error, for where its warning has not been accepted.
+[[nodiscard]] CheckResult asBlocking(CheckResult result);
+
 /// The code of "snapshot-taken" once a node runs the target version.
 inline constexpr QLatin1String kUpgradeBegun("upgrade-begun");
 

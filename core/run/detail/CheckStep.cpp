@@ -51,7 +51,8 @@ void judgeResults(Flow& flow, const std::vector<procedure::CheckResult>& results
     QStringList accepted;
     for (const procedure::CheckResult& result : results) {
         const Text line = Text::join({result.text, result.cure}, ". ");
-        if (result.outcome == CheckOutcome::Passed) {
+        if (result.outcome == CheckOutcome::Passed
+            || (state.watch.judgesFindings && result.code == procedure::kNeverVerifiable)) {
             continue;
         }
         if (result.outcome == CheckOutcome::NotVerified) {

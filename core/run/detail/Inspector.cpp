@@ -88,6 +88,19 @@ bool hasDisturbedAny(const procedure::Plan& plan, const RunState& state)
     return false;
 }
 
+/// What needs consent stops the run, unless that was given at the start.
+std::vector<CheckResult> withUnacceptedBlocking(const RunState& state,
+                                                std::vector<CheckResult> results)
+{
+    for (CheckResult& result : results) {
+        if (state.watch.judgesFindings && needsAcceptance(result)
+            && std::ranges::count(state.acceptedWarnings, result.id) == 0) {
+            result = asBlocking(result);
+        }
+    }
+    return results;
+}
+
 procedure::InspectionRequest inspectionOfDone(const procedure::Plan& plan, const RunState& state,
                                               const NodeId& node)
 {
@@ -297,7 +310,8 @@ void Inspector::judgeBefore(const procedure::Inspection& found)
     if (m_flow.step().kind == procedure::StepKind::Act && m_flow.step().node == m_watch.asked) {
         excused.removeAll(quorum::kNotReady); // only a person can work on a host that is off
     }
-    if (m_flow.guards().preflight && !passes(found.checks, excused, Moment::Before)) {
+    if (m_flow.guards().preflight
+        && !passes(withUnacceptedBlocking(m_state, found.checks), excused, Moment::Before)) {
         return;
     }
     HostWatch& host = m_watch.hosts[m_watch.asked];

@@ -4,7 +4,6 @@
 #include "core/domain/ClusterSize.h"
 #include "core/quorum/Overrides.h"
 #include "core/run/HostChecks.h"
-#include "core/system/HostChecks.h"
 
 #include <algorithm>
 #include <map>
@@ -52,7 +51,8 @@ QStringList coveredFindings(const QStringList& names, const std::vector<CheckRes
 
 bool isFinding(const CheckResult& result)
 {
-    return result.outcome == CheckOutcome::Failed || result.outcome == CheckOutcome::Unknown;
+    return result.outcome == CheckOutcome::Failed || result.outcome == CheckOutcome::Unknown
+           || needsAcceptance(result);
 }
 
 bool isWarning(const CheckResult& result)
@@ -60,16 +60,11 @@ bool isWarning(const CheckResult& result)
     return result.severity == Severity::Warning && isFinding(result);
 }
 
-bool needsAcceptance(const CheckResult& result)
-{
-    return isWarning(result) && result.code == systems::kNeedsAcceptance;
-}
-
 std::vector<CheckResult> withBlockingWarnings(std::vector<CheckResult> results)
 {
     for (CheckResult& result : results) {
         if (needsAcceptance(result)) {
-            result.severity = Severity::Error;
+            result = procedure::asBlocking(result);
         }
     }
     return results;
@@ -149,9 +144,9 @@ TextList checkNotices(const std::vector<CheckResult>& results)
     }
     TextList lines;
     std::set<QString> said;
-    for (const CheckResult& result : results) {
+    for (const CheckResult& result : withoutNeverVerifiable(results)) {
         const bool isUnverified = result.outcome == CheckOutcome::NotVerified;
-        if (result.outcome == CheckOutcome::Passed
+        if (result.outcome == CheckOutcome::Passed || needsAcceptance(result)
             || (!isUnverified && result.severity != Severity::Info)) {
             continue;
         }
@@ -182,11 +177,20 @@ Text checksSummary(const std::vector<CheckResult>& results)
                         : Text()});
 }
 
+std::vector<CheckResult> withoutNeverVerifiable(std::vector<CheckResult> results)
+{
+    std::erase_if(results, [](const CheckResult& result) {
+        return result.code == procedure::kNeverVerifiable;
+    });
+    return results;
+}
+
 TextList unverifiedTitles(const std::vector<CheckResult>& results)
 {
     TextList titles;
     for (const CheckResult& result : results) {
-        if (result.outcome == CheckOutcome::NotVerified && !titles.contains(result.title)) {
+        if (result.outcome == CheckOutcome::NotVerified && !needsAcceptance(result)
+            && !titles.contains(result.title)) {
             titles.append(result.title);
         }
     }

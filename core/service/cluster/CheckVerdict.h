@@ -19,13 +19,12 @@ withExcused(std::vector<procedure::CheckResult> results, const QStringList& ids)
                                           const std::vector<procedure::CheckResult>& shown,
                                           const quorum::Assessment& now);
 
-/// The check has found something, or got no answer.
+/// The check has found something, got no answer, or cannot rule out a loss.
 [[nodiscard]] bool isFinding(const procedure::CheckResult& result);
 
 /// A finding that only warns.
 [[nodiscard]] bool isWarning(const procedure::CheckResult& result);
-/// A warning that a script too must accept.
-[[nodiscard]] bool needsAcceptance(const procedure::CheckResult& result);
+using procedure::needsAcceptance;
 /// The results for a single action, which has no plan whose warnings could be accepted.
 [[nodiscard]] std::vector<procedure::CheckResult>
 withBlockingWarnings(std::vector<procedure::CheckResult> results);
@@ -51,11 +50,16 @@ struct CheckFindings {
 /// The title of a change goes into the activity and the lease, so it names the overridden checks.
 [[nodiscard]] Text titleWithOverrides(const Text& title, const QStringList& overrides);
 
-/// One line for each result that neither passed nor blocks, except warnings. Nodes share a line.
+/// One line for each result that neither passed nor blocks, except warnings and checks that the
+/// system never allows. Nodes share a line.
 [[nodiscard]] TextList checkNotices(const std::vector<procedure::CheckResult>& results);
 
 /// "2 problems must be fixed first. 1 check is not verified."
 [[nodiscard]] Text checksSummary(const std::vector<procedure::CheckResult>& results);
+
+/// The results that a plan shows: a check that can never be made on the system is no news.
+[[nodiscard]] std::vector<procedure::CheckResult>
+withoutNeverVerifiable(std::vector<procedure::CheckResult> results);
 
 /// The titles of the checks that could not be verified, each once.
 [[nodiscard]] TextList unverifiedTitles(const std::vector<procedure::CheckResult>& results);

@@ -24,7 +24,8 @@ QStringList warningChecksOf(ClusterService& cluster)
         return ids;
     }
     for (const systems::HostCheck& check : definition->preflight) {
-        if (check.severity == Severity::Warning) {
+        if (check.severity == Severity::Warning
+            || check.doubt == systems::HostCheck::Doubt::NeedsConsent) {
             ids.append(check.id);
         }
     }

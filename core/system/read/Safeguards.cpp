@@ -32,7 +32,7 @@ HostCheck readHostCheck(const Reading& file, const yaml::Entry& entry)
 {
     yaml::MapReader in(file.report, entry.value, word("preflight.") + entry.key,
                        fields({"title", "run", "request", "requests", "cure", "before", "after",
-                               "severity", "host"}));
+                               "severity", "guards", "host"}));
     HostCheck check{entry.key,
                     in.prose(word("title")),
                     requiredInstruction(file, in),
@@ -48,6 +48,10 @@ HostCheck readHostCheck(const Reading& file, const yaml::Entry& entry)
         check.severity = Severity::Info;
     } else if (severity == word("warning")) {
         check.severity = Severity::Warning;
+    }
+    const QString usual = word(check.severity == Severity::Warning ? "loss" : "return");
+    if (in.choiceOr(word("guards"), fields({"loss", "return"}), usual) == word("loss")) {
+        check.doubt = HostCheck::Doubt::NeedsConsent;
     }
     if (in.has(word("host"))) {
         check.hostKind = readHostKind(file, in);

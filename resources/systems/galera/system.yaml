@@ -127,6 +127,7 @@ preflight:
   no-primary:
     title: The cluster has no primary component
     run: no_primary
+    guards: loss
     cure: Start the stopped nodes instead. They join that component.
     before: [stop-for-bootstrap]
 

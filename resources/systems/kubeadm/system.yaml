@@ -151,6 +151,13 @@ preflight:
     run: check_drain
     cure: Scale the workload up, relax its disruption budget, or move the pods yourself. A batch may have to be smaller.
     before: [drain-for-work]
+  pods-deleted:
+    title: The pods can move to another node
+    host: any control-plane
+    run: check_only_node
+    cure: Add a node first, or stop the workloads yourself.
+    before: [drain-for-work]
+    severity: warning
   endpoint:
     title: No client depends on one control plane
     host: any control-plane

@@ -394,6 +394,14 @@ patroni_needs_database() {
 
 postgres_is_up() { [ "$(patroni_status state)" = running ]; }
 
+# CHECK. For what a restart would interrupt. A server that is down has none of that, so its repair needs no consent.
+postgres_check_if_up() (
+  status=0
+  (patroni_needs_database && "$1") || status=$?
+  [ "$status" != 213 ] || postgres_is_up || not_applicable
+  exit "$status"
+)
+
 # REASON. Ends a check to which PostgreSQL gave no answer. Only a server that is down has an excuse.
 postgres_unanswered() {
   postgres_is_up || not_verified "PostgreSQL is not running."

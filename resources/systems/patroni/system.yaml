@@ -321,12 +321,14 @@ preflight:
     severity: warning
   running-backup:
     title: No backup is running
-    run: patroni_needs_database; postgres_check_backups
+    run: postgres_check_if_up postgres_check_backups
+    guards: loss
     cure: Wait until the backup has ended, or cancel it.
     before: [restart, hand-over]
   archiver:
     title: The WAL archiver keeps up
-    run: patroni_needs_database; postgres_check_archiver
+    run: postgres_check_if_up postgres_check_archiver
+    guards: loss
     cure: Repair archive_command, or wait until the archive has caught up. PostgreSQL's log has its errors.
     before: [restart, hand-over]
   suspended:
@@ -493,6 +495,7 @@ preflight:
   new-replica:
     title: A replica streams on the new version
     run: major_begin_check_of_kept; major_check_can_finish
+    guards: loss
     cure: Repair or reinitialise a replica first.
     before: [major-rebuild-kept]
   new-backup:
@@ -504,6 +507,7 @@ preflight:
   kept-data:
     title: The kept replica still has its data
     run: major_begin_check_of_kept; major_check_kept_data
+    guards: loss
     cure: Finish the upgrade, or restore a backup.
     before: [major-promote]
   writes-lost:

@@ -22,6 +22,7 @@ quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 
     StatusTest.cpp
     TasksTest.cpp
     UndoneWorkTest.cpp
+    UnverifiedTest.cpp
     UpdatesTest.cpp
     UpgradeTest.cpp
     UploadedCertificateTest.cpp

@@ -196,6 +196,24 @@ TEST_F(Safeguards, OnlyASecondOverrideAtAPauseCoversTheWholeCheckOnThatHost)
     EXPECT_EQ(view().sentence.english(), u"The preflight checks failed on node-2: A third"_s);
 }
 
+TEST_F(Safeguards, ALossThatCannotBeRuledOutAtItsTurnStopsAllButAnOlderRun)
+{
+    before.checks = {check(u"slots"_s, CheckOutcome::NotVerified)};
+    before.checks.front().severity = Severity::Warning;
+    before.checks.front().code = procedure::kNeedsAcceptance;
+    start({}, QStringList());
+    go();
+    EXPECT_EQ(bench.attention(), u"preflight-failed"_s);
+    EXPECT_TRUE(give(RunCommand::Override, u"slots"_s));
+    go(u"Install"_s);
+    EXPECT_EQ(bench.current().title, u"Install"_s);
+
+    bench.journal.clear();
+    start();
+    go();
+    EXPECT_EQ(bench.state.phase, RunPhase::Succeeded);
+}
+
 TEST_F(Safeguards, AQuorumRuleIsNeitherOverriddenNorRepaired)
 {
     before.checks = {check(u"shared-host"_s)};

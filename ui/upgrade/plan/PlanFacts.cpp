@@ -322,7 +322,8 @@ std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& resul
         const bool isUnknown = result.outcome == CheckOutcome::Unknown;
         if (result.outcome == CheckOutcome::Passed) {
             row.state = {Glyph::Check, Tone::Ok, QObject::tr("Passed")};
-        } else if (result.outcome == CheckOutcome::NotVerified) {
+        } else if (result.outcome == CheckOutcome::NotVerified
+                   && !procedure::needsAcceptance(result)) {
             row.state = {Glyph::Ring, Tone::Muted, QObject::tr("Not verified")};
         } else if (result.severity == Severity::Info) {
             row.state = {Glyph::Info, Tone::Accent, QObject::tr("Note")};

@@ -68,7 +68,8 @@ QString optionsText(const UpgradeController& wizard)
 /// The results that count on this page.
 std::vector<procedure::CheckResult> openChecks(const UpgradeController& wizard)
 {
-    auto results = service::withExcused(wizard.checks(), wizard.overrides());
+    auto results =
+        service::withExcused(service::withoutNeverVerifiable(wizard.checks()), wizard.overrides());
     std::erase_if(results, &UpgradeController::isSettledByStaging);
     return results;
 }

@@ -114,7 +114,9 @@ void printPreflight(std::vector<CheckResult> results)
                   .arg(outcomeNames(first).second, first.title,
                        Text::join({first.id, nodeList(nodes)}, "; ")));
         for (const Text& detail :
-             {first.text, first.outcome == CheckOutcome::NotVerified ? Text() : first.cure}) {
+             {first.text, first.outcome == CheckOutcome::NotVerified && !service::isFinding(first)
+                              ? Text()
+                              : first.cure}) {
             if (!hasPassed && !detail.isEmpty()) {
                 print(Text::layout("  %1").arg(Text::sentences({detail})));
             }

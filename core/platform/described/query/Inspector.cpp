@@ -36,6 +36,21 @@ Inspection uninspected(const NodeId& node, CheckOutcome outcome, const Text& why
                         Severity::Error, outcome, node, why, cure}}};
 }
 
+CheckResult unverifiedResult(const NodeId& node, const HostCheck& check, const Text& why)
+{
+    CheckResult result{check.id, check.title, check.severity, CheckOutcome::NotVerified, node,
+                       why,      {}};
+    if (check.doubt == HostCheck::Doubt::Expected) {
+        result.code = procedure::kNeverVerifiable;
+    } else if (check.doubt == HostCheck::Doubt::NeedsConsent) {
+        result.severity = Severity::Warning;
+        result.code = procedure::kNeedsAcceptance;
+        result.text = Text::tr("The check \"%1\" cannot be made: %2").arg(check.title, why);
+        result.cure = Text::tr("Verify this yourself before you continue");
+    }
+    return result;
+}
+
 void addHostAnswer(Hosts& hosts, const NodeId& node, const HostCheck& check, const Answer& answer,
                    Inspection& out, bool isReport = false)
 {
@@ -63,19 +78,19 @@ void addHostAnswer(Hosts& hosts, const NodeId& node, const HostCheck& check, con
                                                 : answer.failure,
                        check.cure};
     if (check.severity == Severity::Warning) {
-        result.code = systems::kNeedsAcceptance;
+        result.code = procedure::kNeedsAcceptance;
     }
-    if (answer.ok || exited(systems::kNotVerifiedStatus)) {
-        result.outcome = answer.ok ? CheckOutcome::Passed : CheckOutcome::NotVerified;
+    if (answer.ok) {
+        result.outcome = CheckOutcome::Passed;
         result.cure = {};
+    } else if (exited(systems::kNotVerifiedStatus)) {
+        result = unverifiedResult(node, check, result.text);
     } else if (exited(systems::kUnknownStatus)) {
         result.outcome = CheckOutcome::Unknown;
         result.text = hostOutput(ssh::lastLines(said));
         result.cure = Text::tr("The check cannot tell without this. Correct it, then try again");
     } else if (const QString why = answer.failure.english(); why.contains(kNotVerifiedMark)) {
-        result.outcome = CheckOutcome::NotVerified;
-        result.text = why.section(kNotVerifiedMark, 1);
-        result.cure = {};
+        result = unverifiedResult(node, check, why.section(kNotVerifiedMark, 1));
     } else if (exited(kTimedOutStatus) || (!answer.status && !check.run.isRequest)) {
         result.outcome = CheckOutcome::Unknown;
         result.text = Text::join(
@@ -155,16 +170,24 @@ Async<Inspection> inspectInShell(Hosts& hosts, const NodeId& host, const NodeId&
         });
 }
 
-/// Turns an error into a result. `outcome` says whether that blocks.
+/// Turns an error into a result. `outcome` says whether that blocks. If it does not, those of the
+/// `checks` that guard against a loss get results of their own.
 Async<Inspection> orUninspected(Hosts& hosts, const NodeId& node, const Async<Inspection>& asked,
-                                CheckOutcome outcome)
+                                CheckOutcome outcome, const std::vector<HostCheck>& checks = {})
 {
     return hosts.then<Inspection>(
-        asked, [node, outcome](const Result<Inspection>& found) -> Result<Inspection> {
+        asked, [node, outcome, checks](const Result<Inspection>& found) -> Result<Inspection> {
             if (found || found.error().kind == ErrorKind::Cancelled) {
                 return found;
             }
-            return uninspected(node, outcome, found.error().message, found.error().cure);
+            Inspection none = uninspected(node, outcome, found.error().message, found.error().cure);
+            for (const HostCheck& check : checks) {
+                if (outcome == CheckOutcome::NotVerified
+                    && check.doubt == HostCheck::Doubt::NeedsConsent) {
+                    none.checks.push_back(unverifiedResult(node, check, found.error().message));
+                }
+            }
+            return none;
         });
 }
 
@@ -297,9 +320,10 @@ Async<Inspection> Inspector::runDueChecks(const procedure::InspectionRequest& re
                         addHostAnswer(m_hosts, node, check, answer, found);
                         return found;
                     });
-        parts.push_back(orUninspected(
-            m_hosts, node, asked,
-            check.severity == Severity::Error ? CheckOutcome::Unknown : CheckOutcome::NotVerified));
+        parts.push_back(orUninspected(m_hosts, node, asked,
+                                      check.severity == Severity::Error ? CheckOutcome::Unknown
+                                                                        : CheckOutcome::NotVerified,
+                                      {check}));
     }
     for (const auto& [host, checks] : scripts) {
         const auto ask = [this, on = host, node, own = checks, variables = due.variables, stop] {
@@ -307,7 +331,7 @@ Async<Inspection> Inspector::runDueChecks(const procedure::InspectionRequest& re
         };
         Throttle& guests = m_guests.try_emplace(host, kGuestsAtOnceMax).first->second;
         parts.push_back(orUninspected(
-            m_hosts, node, host == node ? ask() : guests.run<Inspection>(ask), withoutSsh));
+            m_hosts, node, host == node ? ask() : guests.run<Inspection>(ask), withoutSsh, checks));
     }
     if (due.readsCertificates) {
         parts.push_back(andThen(sitesOnDisk(m_hosts, node, stop),
@@ -317,9 +341,11 @@ Async<Inspection> Inspector::runDueChecks(const procedure::InspectionRequest& re
                                 }));
     }
     if (!m_hosts.keepsShell() && request.moment == procedure::InspectionRequest::Moment::Before) {
-        parts.push_back(ready<Inspection>(uninspected(
-            node, CheckOutcome::NotVerified,
-            Text::tr("Services, packages and disks cannot be checked without a shell"))));
+        Inspection shellless =
+            uninspected(node, CheckOutcome::NotVerified,
+                        Text::tr("Services, packages and disks cannot be checked without a shell"));
+        shellless.checks.front().code = procedure::kNeverVerifiable;
+        parts.push_back(ready<Inspection>(shellless));
     }
     return m_hosts.thenAll<Inspection>(std::move(parts), joinedInspections);
 }

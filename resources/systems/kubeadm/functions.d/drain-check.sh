@@ -174,6 +174,12 @@ try_evictions() (
     die "$(printf '%s\n' "$said" | grep -m 1 'will retry' || printf '%s\n' "$said" | tail -n 1)"
 )
 
+check_only_node() (
+  kubelets=$(observe kube get nodes -o 'jsonpath={.items[*].status.nodeInfo.kubeletVersion}') || exit
+  [ "$(echo "$kubelets" | wc -w)" = 1 ] && changes_minor "$kubelets" || not_applicable
+  die "This is the only node, so its pods are deleted while its kubelet is upgraded, whatever their budgets."
+)
+
 check_drain() (
   case ${batch_nodes-} in *' '*) ;; *) batch_nodes='' ;; esac
   use_listing list_workloads
@@ -183,7 +189,7 @@ check_drain() (
     changes_minor "$kubelet" || not_applicable
     said=$(say_pod_obstacles)
     [ -z "$said" ] || die "${said% }"
-    not_verified "This is the only node, so its pods stop while its kubelet is upgraded, whatever their budgets."
+    exit 0 # check_only_node says what becomes of them
   fi
   said=$(
     say_pod_obstacles
