@@ -236,31 +236,6 @@ Sessions merged(const Sessions& stored, const Sessions& incoming, MergeCounts& c
     return result;
 }
 
-std::optional<Sessions> moved(const Sessions& stored, const Sessions& incoming,
-                              const std::map<quint32, quint32>& pools)
-{
-    if (pools.empty()) {
-        return std::nullopt;
-    }
-    const std::set<Identity> again = identitiesOf(incoming);
-    Sessions result(stored.base());
-    bool isAny = false;
-    for (std::size_t at = 0; at < stored.size(); ++at) {
-        Session session = stored.at(at);
-        const auto found = pools.find(session.names[field::Pool]);
-        if (found != pools.end()) {
-            Session now = session;
-            now.names[field::Pool] = found->second;
-            if (again.contains(identityOf(now))) {
-                session = now;
-                isAny = true;
-            }
-        }
-        result.append(session);
-    }
-    return isAny ? std::optional(sorted(result)) : std::nullopt;
-}
-
 Sessions withdrawn(const Sessions& stored, const Sessions& old, const Sessions& fresh)
 {
     std::set<std::pair<Identity, qint64>> unchanged;

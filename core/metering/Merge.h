@@ -30,11 +30,6 @@ struct MergeCounts {
 [[nodiscard]] Sessions merged(const Sessions& stored, const Sessions& incoming,
                               MergeCounts& counts);
 
-/// Updates the pool id of stored sessions that reappear in `incoming` under a new one. `pools` maps
-/// old ids to new ids. Returns nullopt if nothing changes.
-[[nodiscard]] std::optional<Sessions> moved(const Sessions& stored, const Sessions& incoming,
-                                            const std::map<quint32, quint32>& pools);
-
 /// Removes the sessions of `old` from `stored`, except those that `fresh` has unchanged.
 [[nodiscard]] Sessions withdrawn(const Sessions& stored, const Sessions& old,
                                  const Sessions& fresh);

@@ -208,8 +208,7 @@ Result<void> forgetPeriod(UsageDatabase& database, const ExportRows& earlier,
     for (const auto& pool : earlier.rows) {
         done = done ? covers.cut(pool.first, period, known[pool.first]) : done;
     }
-    UsageNames table(database);
-    UsageSources sources(database, table);
+    UsageSources sources(database);
     return done.and_then([&] { return sources.forgetCaveats(earlier.path, period); })
         .and_then([&] { return sources.forgetCaveats(import.path, period); })
         .and_then([&covers] { return covers.all(); })

@@ -228,9 +228,6 @@ Result<void> UsageDatabase::createTables()
                "NOT NULL)")
         << QStringLiteral("CREATE TABLE IF NOT EXISTS meter_clusters (cluster TEXT PRIMARY KEY, "
                           "name TEXT NOT NULL)")
-        << QStringLiteral("INSERT INTO meter_facts (name, value) SELECT 'mixed-pools', 1 FROM "
-                          "meter_facts WHERE name = 'form' AND value < 3 ON CONFLICT (name) DO "
-                          "NOTHING")
         << QStringLiteral( // older versions do not know about sums or clusters
                "INSERT INTO meter_facts (name, value) VALUES ('form', %1) ON CONFLICT (name) "
                "DO UPDATE SET value = excluded.value WHERE meter_facts.value < excluded.value")

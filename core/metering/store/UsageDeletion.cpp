@@ -224,7 +224,7 @@ Result<void> deletePoolUsage(UsageDatabase& database, const QString& pool)
         for (const quint32 other : others) {
             remaining.append(names->text(metering::field::Pool, other));
         }
-        done = done ? UsageSources(database, table).forgetPool(pool, remaining) : done;
+        done = done ? UsageSources(database).forgetPool(pool, remaining) : done;
         done = done ? forgetExportRows(database, pool) : done;
         done = done ? forgetFilesOf(database, pool) : done;
         done = done ? table.forgetNames(UINT32_MAX, UINT32_MAX, pool) : done;

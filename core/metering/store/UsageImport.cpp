@@ -56,10 +56,8 @@ struct UsageImport::Import {
     Names names;
     std::array<int, metering::kFieldsMax> fields{};
     std::array<std::vector<quint32>, metering::kFieldsMax> numbers{};
-    bool isSame = true;                       ///< the ids need no translation
-    qint64 sumsUntil = 0;                     ///< sessions that ended earlier are skipped
-    bool isMixed = false;                     ///< its pools may be merged with other clusters'
-    std::map<quint32, quint32> formerPools{}; ///< if so: merged pool id → new pool id
+    bool isSame = true;   ///< the ids need no translation
+    qint64 sumsUntil = 0; ///< sessions that ended earlier are skipped
 
     [[nodiscard]] Sessions translated(const Sessions& sessions) const
     {
@@ -103,9 +101,6 @@ struct UsageImport::Import {
                 isSame = known[id] == id;
             }
         }
-        if (isMixed) {
-            findFormerPools();
-        }
         return true;
     }
 
@@ -124,19 +119,6 @@ struct UsageImport::Import {
             }
         }
         return sample;
-    }
-
-    void findFormerPools()
-    {
-        const metering::NameTable& pools = names.tables[metering::field::Pool];
-        for (const quint32 now : numbers[metering::field::Pool]) {
-            const QString name = metering::PoolKey::from(pools.text(now)).name;
-            for (quint32 id = 1; now != 0 && id < pools.size(); ++id) {
-                if (id != now && metering::PoolKey::from(pools.text(id)).name == name) {
-                    formerPools[id] = now;
-                }
-            }
-        }
     }
 };
 
@@ -237,17 +219,11 @@ Result<void> UsageImport::merge(const metering::Reading& reading, const FileImpo
     }
     before.push_back(quint32(known->attributes.size()));
     const auto until = m_sums.sumsUntil();
-    const auto mixed =
-        until ? m_sources.isMixed(reading.cluster) : Result<bool>(fail(until.error()));
-    auto written =
-        mixed ? m_sources.keepCluster(*known, reading) : Result<void>(fail(mixed.error()));
+    auto written = until ? m_sources.keepCluster(reading) : fail(until.error());
     if (!written) {
         return written;
     }
-    Import import{.reading = reading,
-                  .names = *std::move(known),
-                  .sumsUntil = *until,
-                  .isMixed = *mixed && !reading.cluster.isEmpty()};
+    Import import{.reading = reading, .names = *std::move(known), .sumsUntil = *until};
     if (!import.learn()) {
         return fail(ErrorKind::Validation, QStringLiteral("too-many-attributes"),
                     Text::tr("The usage data can have at most %1 custom attributes")
@@ -396,9 +372,7 @@ Result<void> UsageImport::addDays(const Import& import, UsageKind kind, UsageAdd
         const bool isReduced = dayNumber * kDayMs < import.sumsUntil;
         const Sessions fresh =
             isReduced ? metering::endingAfter(incoming, import.sumsUntil) : incoming;
-        const Sessions news = import.translated(fresh);
-        const auto moved = metering::moved(*stored, news, import.formerPools);
-        Sessions all = metering::merged(moved ? *moved : *stored, news, of);
+        Sessions all = metering::merged(*stored, import.translated(fresh), of);
         if (isReduced) { // a session kept only because it was open is dropped once it ends
             metering::MergeCounts old;
             all = metering::endingAfter(metering::merged(all, import.translated(incoming), old),
@@ -464,7 +438,7 @@ Result<void> UsageImport::closeGone(const Import& import, metering::MergeCounts&
     // A cluster is not always watched, so missing sessions end at the cluster's last report.
     const bool isOfPools = import.reading.isPoolList;
     const int field = isOfPools ? metering::field::Pool : metering::field::Product;
-    const auto seenAt = isOfPools ? m_sources.toldUntil(import.reading.cluster)
+    const auto seenAt = isOfPools ? m_sources.lastReport(import.reading.cluster)
                                   : Result<qint64>(*import.reading.seenAt);
     if (!seenAt) {
         return fail(seenAt.error());

@@ -10,10 +10,7 @@
 namespace quorate::store {
 
 using metering::kNever;
-using metering::Names;
-using metering::PoolKey;
 using metering::Span;
-namespace field = metering::field;
 
 namespace {
 
@@ -22,8 +19,6 @@ const QString kRaiseFact =
                    "UPDATE SET value = excluded.value WHERE meter_facts.value < excluded.value");
 const QString kFactOf = QStringLiteral("SELECT value FROM meter_facts WHERE name = ?");
 
-/// Marks a cluster that has reported all its sessions since pools were separated by cluster.
-QString apartFact(const QString& cluster) { return QStringLiteral("apart/") + cluster; }
 /// The time up to which a cluster has reported its sessions.
 QString toldFact(const QString& cluster) { return QStringLiteral("told/") + cluster; }
 
@@ -58,69 +53,16 @@ metering::Caveat caveatFrom(const QString& fact, qint64 value)
 
 } // namespace
 
-Result<bool> UsageSources::isMixed(const QString& cluster)
-{
-    const auto mixed = m_database.number(kFactOf, {QStringLiteral("mixed-pools")});
-    const auto apart = mixed ? m_database.number(kFactOf, {apartFact(cluster)}) : mixed;
-    return apart ? Result<bool>(*mixed != 0 && *apart == 0) : fail(apart.error());
-}
-
-Result<void> UsageSources::takePools(Names& names, const metering::Reading& reading)
-{
-    metering::NameTable& known = names.tables[field::Pool];
-    const metering::NameTable& told = reading.names.tables[field::Pool];
-    std::map<QString, QString> keys; // name → key, for the pools that this cluster inherits
-    for (quint32 id = 1; id < told.size(); ++id) {
-        const QString name = told.text(id);
-        const QStringList namesakes = names.poolsCalled(name);
-        if (!name.isEmpty() && namesakes == QStringList(name)) {
-            keys[name] = PoolKey{name, reading.cluster}.text();
-        }
-    }
-    if (keys.empty()) {
-        return {};
-    }
-    metering::NameTable renamed;
-    for (quint32 id = 1; id < known.size(); ++id) {
-        const auto found = keys.find(known.text(id));
-        renamed.append(found == keys.end() ? known.utf8(id) : found->second.toStdString());
-    }
-    known = renamed;
-    auto done = m_database.run(QStringLiteral("DELETE FROM meter_names WHERE field = ?"),
-                               {int(field::Pool)});
-    std::vector<quint32> before;
-    for (const metering::NameTable& table : names.tables) {
-        before.push_back(table.size());
-    }
-    before[field::Pool] = 1; // rewrite all but the empty string
-    before.push_back(quint32(names.attributes.size()));
-    done = done ? m_names.addNames(names, before) : done;
-    for (const auto& [name, key] : keys) {
-        for (const char* table : {"meter_pools", "meter_terms"}) {
-            done = done ? m_database.run(QStringLiteral("UPDATE %1 SET pool = ? WHERE pool = ?")
-                                             .arg(QLatin1String(table)),
-                                         {key, name})
-                        : done;
-        }
-    }
-    return done;
-}
-
-Result<void> UsageSources::keepCluster(Names& names, const metering::Reading& reading)
+Result<void> UsageSources::keepCluster(const metering::Reading& reading)
 {
     if (reading.cluster.isEmpty()) {
         return {};
     }
-    auto kept =
-        m_database.run(QStringLiteral("INSERT INTO meter_clusters (cluster, name) VALUES (?, ?) ON "
-                                      "CONFLICT (cluster) DO UPDATE SET name = excluded.name WHERE "
-                                      "meter_clusters.name <> excluded.name"),
-                       {reading.cluster, reading.clusterName});
-    const auto mixed = kept ? isMixed(reading.cluster) : Result<bool>(fail(kept.error()));
-    if (!mixed) {
-        return fail(mixed.error());
-    }
-    return *mixed ? takePools(names, reading) : kept;
+    return m_database.run(
+        QStringLiteral("INSERT INTO meter_clusters (cluster, name) VALUES (?, ?) ON "
+                       "CONFLICT (cluster) DO UPDATE SET name = excluded.name WHERE "
+                       "meter_clusters.name <> excluded.name"),
+        {reading.cluster, reading.clusterName});
 }
 
 /// Returns false for practice data that would mix with real usage. Real usage replaces stored
@@ -270,25 +212,12 @@ Result<qint64> UsageSources::lastReport(const QString& cluster)
     return m_database.number(kFactOf, {toldFact(cluster)});
 }
 
-Result<qint64> UsageSources::toldUntil(const QString& cluster)
-{
-    const auto told = lastReport(cluster);
-    if (!told || *told != 0) {
-        return told;
-    }
-    const auto all = spans(); // fallback for a cluster watched by an older version
-    return all ? Result<qint64>(all->empty() ? 0 : all->back().until) : fail(all.error());
-}
-
 Result<void> UsageSources::setTold(const metering::Reading& reading, qint64 until)
 {
     if (reading.cluster.isEmpty()) {
         return {};
     }
-    auto done = m_database.run(kRaiseFact, {toldFact(reading.cluster), until});
-    return done && (reading.isPoolList || reading.isSample)
-               ? m_database.run(kRaiseFact, {apartFact(reading.cluster), 1})
-               : done;
+    return m_database.run(kRaiseFact, {toldFact(reading.cluster), until});
 }
 
 Result<std::vector<Span>> UsageSources::spans()

@@ -4,30 +4,20 @@
 #include "core/metering/Reading.h"
 #include "core/metering/Usage.h"
 #include "core/metering/store/UsageDatabase.h"
-#include "core/metering/store/UsageNames.h"
 
 namespace quorate::store {
 
 /// Records which cluster or file reported which periods and pools.
-///
-/// Up to schema version 2, pools with the same name were merged across clusters. The first cluster
-/// to report such a pool inherits all of it. Sessions that another cluster reports again move to
-/// that cluster's own pool (metering::PoolKey).
 class UsageSources {
 public:
-    UsageSources(UsageDatabase& database, UsageNames& names)
+    explicit UsageSources(UsageDatabase& database)
         : m_database(database)
-        , m_names(names)
     {}
 
-    /// Whether an older version may have merged this cluster's pools with those of others.
-    [[nodiscard]] Result<bool> isMixed(const QString& cluster);
-    [[nodiscard]] Result<void> keepCluster(metering::Names& names,
-                                           const metering::Reading& reading);
+    [[nodiscard]] Result<void> keepCluster(const metering::Reading& reading);
     [[nodiscard]] Result<bool> admit(const metering::Reading& reading);
     /// 0 if the cluster has reported nothing yet.
     [[nodiscard]] Result<qint64> lastReport(const QString& cluster);
-    [[nodiscard]] Result<qint64> toldUntil(const QString& cluster);
     [[nodiscard]] Result<std::vector<metering::Span>> spans();
     [[nodiscard]] Result<void> addSpan(const metering::Reading& reading);
     [[nodiscard]] Result<void> setSpans(const std::vector<metering::Span>& spans);
@@ -43,12 +33,10 @@ public:
     [[nodiscard]] Result<void> keepColumns(const metering::Reading& reading);
 
 private:
-    [[nodiscard]] Result<void> takePools(metering::Names& names, const metering::Reading& reading);
     [[nodiscard]] Result<void> setCaveats(const metering::Reading& reading, metering::Span span);
     [[nodiscard]] Result<void> setTold(const metering::Reading& reading, qint64 until);
 
     UsageDatabase& m_database;
-    UsageNames& m_names;
 };
 
 } // namespace quorate::store

@@ -91,7 +91,7 @@ private:
     UsageDays m_days{m_database};
     UsageNames m_names{m_database};
     UsagePools m_pools{m_database};
-    UsageSources m_sources{m_database, m_names};
+    UsageSources m_sources{m_database};
     UsageSums m_sums{m_database};
     UsageImport m_import{m_database, m_days, m_names, m_pools, m_sources, m_sums};
 };

@@ -3,6 +3,7 @@
 
 #include "core/metering/store/PoolSpans.h"
 #include "core/metering/store/UsageDeletion.h"
+#include "core/metering/store/UsageNames.h"
 #include "core/metering/store/UsageSources.h"
 #include "core/metering/store/UsageSums.h"
 
@@ -145,7 +146,7 @@ Result<void> undoImport(UsageDatabase& database, const UsageUndo& undo)
         UsageNames names(database);
         if (done && std::ranges::any_of(undo.after, isPoolSpan)) {
             done = PoolSpans(database).all().and_then(
-                [&](const auto& spans) { return UsageSources(database, names).setSpans(spans); });
+                [&](const auto& spans) { return UsageSources(database).setSpans(spans); });
         }
         return done ? names.forgetNames(undo.pools, undo.products) : done;
     });

@@ -203,34 +203,16 @@ TEST(UsageStores, TellPoolsOfOneNameApartByTheirClusters)
     EXPECT_EQ(store->add(toldBy("a", ""))->sessions.ended, 1);
 }
 
-TEST(UsageStores, TellPoolsApartThatAnOlderProgramHasMixed)
+TEST(UsageStores, EndNoSessionAtTheFirstReportOfACluster)
 {
     const test::TempDir folder;
-    const QString place = folder.path(text("usage.db"));
-    const QByteArray ofA = "anna,CAD,P,2024-03-01 09:00,2024-03-01 11:00\n";
-    const QByteArray ofB = "eve,CAD,P,2024-03-01 09:30,2024-03-01 10:30\n";
-    const QByteArray before = "old,CAD,P,2024-02-01 09:30,2024-02-01 10:30\n";
-    {
-        auto old = UsageStore::open(place).value();
-        ASSERT_TRUE(old->add(readingOf("user,pool,product,start,end\n" + before + ofA + ofB)));
-        ASSERT_TRUE(old->setPool({text("CAD"), 0, 7}));
-        QSqlDatabase raw = QSqlDatabase::addDatabase(text("QSQLITE"), text("raw"));
-        raw.setDatabaseName(place);
-        ASSERT_TRUE(raw.open());
-        EXPECT_TRUE(QSqlQuery(raw).exec(text("UPDATE meter_facts SET value = 2")));
-    }
-    QSqlDatabase::removeDatabase(text("raw"));
-    auto store = UsageStore::open(place).value();
-    EXPECT_EQ(peaksOf(*store).substr(0, 6), "CAD,P,") << "as it was, until a cluster tells";
-    EXPECT_EQ(store->add(toldBy("a", ofA))->sessions, (metering::MergeCounts{.known = 1}));
-    EXPECT_EQ(store->add(toldBy("b", ofB))->sessions, (metering::MergeCounts{.known = 1}));
-    EXPECT_EQ(peaksOf(*store), "CAD,a-prod,P,2024-02-01T09:00:00Z,1,10\n"
-                               "CAD,a-prod,P,2024-02-01T10:00:00Z,1,10\n"
-                               "CAD,a-prod,P,2024-03-01T09:00:00Z,1,10\n"
-                               "CAD,b-prod,P,2024-03-01T09:00:00Z,1,10\n"
-                               "CAD,a-prod,P,2024-03-01T10:00:00Z,1,10\n"
-                               "CAD,b-prod,P,2024-03-01T10:00:00Z,1,10");
-    EXPECT_EQ(store->add(toldBy("a", ofA))->sessions, (metering::MergeCounts{.known = 1}));
+    auto store = UsageStore::open(folder.path(text("usage.db"))).value();
+    ASSERT_TRUE(
+        store->add(readingOf("user,pool,product,start,end\nida,CAD,P,2024-03-01 08:00,\n")));
+    ASSERT_TRUE(store->add(toldBy("a", "anna,CAD,P,2024-03-01 09:00,\n")));
+    EXPECT_EQ(store->add(toldBy("b", "eve,CAD,P,2024-03-01 09:30,\n"))->sessions,
+              (metering::MergeCounts{.added = 1}));
+    EXPECT_EQ(store->add(toldBy("b", ""))->sessions, (metering::MergeCounts{.ended = 1}));
 }
 
 TEST(UsageStores, KnowWhatPoolsAreAndWhichHostsWereUsed)
