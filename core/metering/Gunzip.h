@@ -11,7 +11,8 @@ struct z_stream_s;
 
 namespace quorate::metering {
 
-/// Decompresses a gzip file piece by piece and verifies its checksums.
+/// Decompresses a gzip file piece by piece and verifies its checksums. zlib's `gzread` does not
+/// fit: it silently drops whatever follows a member, unless another member follows at once.
 class Gunzip {
 public:
     static constexpr qint64 kBytesMax = qint64(4) << 30; ///< decompressed (docs/limits.md)

@@ -117,12 +117,14 @@ QByteArray gzipOf(const QByteArray& bytes) { return test::packed({{"data", bytes
 TEST_F(TableFiles, ReadGzipAndRefuseItWhenDamaged)
 {
     const QByteArray whole = gzipOf(kOneRow);
-    expectAll({whole, gzipOf(kOneRow.first(30)) + gzipOf(kOneRow.sliced(30))},
+    expectAll({whole, gzipOf(kOneRow.first(30)) + gzipOf(kOneRow.sliced(30)),
+               gzipOf(kOneRow.first(30)) + QByteArray(512, '\0') + gzipOf(kOneRow.sliced(30))},
               "a@ P 03 08:00-03 09:00");
     QByteArray wrongSum = whole;
     wrongSum[wrongSum.size() - 6] = char(~wrongSum.at(wrongSum.size() - 6));
     const QByteArray log = "8:00:00 (v) TIMESTAMP 6/3/2024\n" + QByteArray(3'000'000, '\n');
-    for (const QByteArray& bytes : {whole.chopped(9), wrongSum, gzipOf(log).chopped(9)}) {
+    for (const QByteArray& bytes :
+         {whole.chopped(9), wrongSum, gzipOf(log).chopped(9), QByteArray(whole + kOneRow)}) {
         EXPECT_TRUE(refusalOf(bytes).startsWith(text("damaged-file")));
     }
 }
