@@ -11,6 +11,7 @@ quorate_library(NAME procedure
     load/LoaderGuided.cpp
     load/LoaderRules.cpp
     load/LoaderSteps.cpp
+    load/SchemaFields.cpp
     NodeTargets.cpp
     Parameters.cpp
     Paths.cpp
@@ -48,7 +49,7 @@ quorate_library(NAME procedure
   LINKS quorate::quorum quorate::domain quorate::base
   PRIVATE_LINKS yaml-cpp)
 # The shipped procedures and system definitions, and the scripts for nodes, are part of the program; operators' own come from a folder.
-file(GLOB procedures CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/procedures/*.yaml
+file(GLOB procedures CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/procedures/*.yaml ${CMAKE_SOURCE_DIR}/resources/procedures/*.json
   ${CMAKE_SOURCE_DIR}/resources/systems/*/*.yaml ${CMAKE_SOURCE_DIR}/resources/system-template/*.yaml
   ${CMAKE_SOURCE_DIR}/resources/node/*.sh ${CMAKE_SOURCE_DIR}/resources/systems/*/*.sh ${CMAKE_SOURCE_DIR}/resources/standard/*.*
   ${CMAKE_SOURCE_DIR}/resources/systems/*/functions.d/*.sh)

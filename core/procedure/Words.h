@@ -28,29 +28,10 @@ const QStringList& purposeWords();       ///< in the order of Purpose
 const QStringList& systemWords();
 const QStringList& severityWords();
 
-/// The fields of each map of a procedure file.
+/// Fields with a special meaning. `load/SchemaFields.h` has all fields.
 namespace field {
-const QStringList& procedure();
-const QStringList& source();
-const QStringList& path();
-const QStringList& users();
-const QStringList& parameter();
-const QStringList& obligation();
-const QStringList& check();
 const QStringList& block(); ///< a block in a step list has one of these; in the order of BlockKind
-const QStringList& once();
-const QStringList& each();
-const QStringList& onOne();
-const QStringList& repeat();
-const QStringList& onNodes();
-const QStringList& spread();
-const QStringList& value();
-const QStringList& requirements();
-const QStringList& method();
-const QStringList& noReturn();
-const QStringList& step();
-const QStringList& retry();
-const QStringList& ofDrain(); ///< the step() fields that only a drain has
+const QStringList& ofDrain(); ///< the fields of a step that only a drain has
 } // namespace field
 
 } // namespace quorate::procedure

@@ -3,6 +3,7 @@
 
 #include "core/base/PlainFile.h"
 #include "core/procedure/Words.h"
+#include "core/procedure/load/SchemaFields.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/yaml/YamlMerge.h"
 #include "core/procedure/yaml/YamlReader.h"
@@ -161,7 +162,7 @@ private:
     yaml::MapReader fieldsOf(const Node& layer, const QString& name)
     {
         QStringList fields =
-            procedure::field::procedure() + word("like use kinds limits").split(u' ');
+            procedure::procedureFields() + word("like use kinds limits").split(u' ');
         for (const char* fixed : {"format", "id", "system"}) {
             fields.removeAll(word(fixed));
         }

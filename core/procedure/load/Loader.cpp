@@ -8,6 +8,7 @@
 #include "core/procedure/load/LoaderChecks.h"
 #include "core/procedure/load/LoaderGuided.h"
 #include "core/procedure/load/LoaderSteps.h"
+#include "core/procedure/load/SchemaFields.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -27,7 +28,7 @@ std::vector<SupportedPath> readPaths(yaml::Report& report, yaml::MapReader& in)
     std::vector<SupportedPath> out;
     for (const yaml::Node& item : in.sequence(word("versions")).items) {
         yaml::MapReader path(report, item, QStringLiteral("versions[%1]").arg(out.size()),
-                             field::path());
+                             fieldsOf("path"));
         out.push_back(SupportedPath{path.range(word("from")), path.range(word("to")),
                                     path.flagOr(word("one-minor-at-a-time"), false)});
         out.back().notice = path.proseOrEmpty(word("notice"));
@@ -50,7 +51,7 @@ std::vector<ObligationSpec> readObligations(yaml::Report& report, yaml::MapReade
     std::set<QString> seen;
     for (const yaml::Node& item : in.sequenceOrEmpty(word("obligations")).items) {
         yaml::MapReader one(report, item, QStringLiteral("obligations[%1]").arg(out.size()),
-                            field::obligation());
+                            fieldsOf("obligation"));
         out.push_back(ObligationSpec{one.idText(word("id")), one.prose(word("title")),
                                      one.proseOrEmpty(word("if-connection-lost"))});
         if (!seen.insert(out.back().id).second) {
@@ -82,7 +83,7 @@ std::vector<ParameterSpec> readParameters(yaml::Report& report, yaml::MapReader&
     std::set<QString> seen{word("node")}; // stands for the node's name in every text
     for (const yaml::Node& item : in.sequenceOrEmpty(word("parameters")).items) {
         yaml::MapReader one(report, item, QStringLiteral("parameters[%1]").arg(out.size()),
-                            field::parameter());
+                            fieldsOf("parameter"));
         ParameterSpec spec;
         spec.id = one.idText(word("id"));
         spec.type = ParameterType(
@@ -119,7 +120,7 @@ void readUsers(yaml::Report& report, yaml::MapReader& in, Procedure& procedure)
         procedure.userImpact = Text::tr("The procedure does not describe its impact on users.");
         return;
     }
-    yaml::MapReader users(report, in.map(word("users")), word("users"), field::users());
+    yaml::MapReader users(report, in.map(word("users")), word("users"), fieldsOf("users"));
     if (!users.has(word("cut-off"))) {
         users.reject(word("cut-off"),
                      Text::tr("missing; expected %1").arg(Text::tr("true or false")));
@@ -168,7 +169,7 @@ void readRequirements(yaml::Report& report, yaml::MapReader& in, Procedure& out)
 {
     constexpr qint64 kNodesMax = 1000;
     yaml::MapReader needs(report, in.map(word("requires")), word("requires"),
-                          field::requirements());
+                          fieldsOf("requirements"));
     out.requirements = {.nodesMin = int(needs.integerOr(word("nodes-min"), 1, 1, kNodesMax)),
                         .role = detail::optionalText(needs, "role"),
                         .fact = detail::optionalText(needs, "fact"),
@@ -187,7 +188,7 @@ void readMethod(yaml::Report& report, yaml::MapReader& in, Procedure& out)
         readRequirements(report, in, out);
     }
     if (in.has(word("method"))) {
-        yaml::MapReader method(report, in.map(word("method")), word("method"), field::method());
+        yaml::MapReader method(report, in.map(word("method")), word("method"), fieldsOf("method"));
         out.keepsCluster = detail::optionalFlag(method, "keeps-cluster");
         out.skipsVersions = detail::optionalFlag(method, "skips-versions");
     }
@@ -216,7 +217,7 @@ void readPurpose(yaml::Report& report, yaml::MapReader& in, Procedure& out)
     }
     if (in.has(word("no-return"))) {
         yaml::MapReader point(report, in.map(word("no-return")), word("no-return"),
-                              field::noReturn());
+                              fieldsOf("no-return"));
         out.noReturn = {point.choice(word("change"), {word("minor"), word("major")})
                             == word("major"),
                         point.choice(word("at"), {word("first"), word("last")}) == word("last"),
@@ -258,7 +259,7 @@ void readCompanions(yaml::Report& report, yaml::MapReader& in, Procedure& out)
 
 Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const SystemLookup& systems)
 {
-    yaml::MapReader in(report, root, {}, field::procedure());
+    yaml::MapReader in(report, root, {}, procedureFields());
     Procedure out;
     in.integer(word("format"), 1, 1);
     out.id = ProcedureId{in.idText(word("id"))};
@@ -268,7 +269,7 @@ Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const Syst
         out.platform = in.choice(word("platform"), platformNames());
     }
     if (in.has(word("source"))) {
-        yaml::MapReader source(report, in.map(word("source")), word("source"), field::source());
+        yaml::MapReader source(report, in.map(word("source")), word("source"), fieldsOf("source"));
         out.sourceDocument = source.text(word("document"));
         out.sourceSection = source.text(word("section"));
     }

@@ -23,8 +23,8 @@ using SystemLookup = std::function<const SystemActions*(const QString& id)>;
 
 /// Parses a procedure. Validation errors name file:line:column, the field and its allowed values.
 /// Unknown fields and capabilities are errors. Size, depth and step count are limited.
-/// `resources/procedures/procedure.schema.json` is the same contract for editors; a test keeps the
-/// two in sync. The result has the first error; all of them are appended to `errors`.
+/// The names of the fields come from `resources/procedures/procedure.schema.json`.
+/// The result has the first error; all of them are appended to `errors`.
 [[nodiscard]] Result<Procedure> parseProcedure(const QByteArray& yaml, const QString& fileName,
                                                const SystemLookup& systems = {},
                                                std::vector<Error>* errors = nullptr);

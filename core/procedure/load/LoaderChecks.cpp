@@ -5,6 +5,7 @@
 #include "core/procedure/Paths.h"
 #include "core/procedure/Words.h"
 #include "core/procedure/check/Checks.h"
+#include "core/procedure/load/SchemaFields.h"
 
 #include <algorithm>
 
@@ -90,7 +91,7 @@ void addCheck(yaml::Report& report, const yaml::Node& item, const QString& path,
               const Procedure& head, std::vector<CheckSpec>& out)
 {
     const yaml::Node whole = withCheckDefaults(item);
-    yaml::MapReader one(report, whole, path, field::check());
+    yaml::MapReader one(report, whole, path, fieldsOf("check"));
     CheckSpec spec;
     spec.id = one.choice(word("id"), checkIds());
     spec.severity =

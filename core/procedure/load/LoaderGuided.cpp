@@ -3,6 +3,7 @@
 
 #include "core/procedure/Parameters.h"
 #include "core/procedure/Words.h"
+#include "core/procedure/load/SchemaFields.h"
 
 #include <QRegularExpression>
 
@@ -52,7 +53,7 @@ std::vector<ValueSpec> readValues(yaml::Report& report, yaml::MapReader& in, con
     std::set<QString> taken{word("package"), word("package-dir"), word("backup"), word("service")};
     for (const yaml::Node& item : in.sequenceOrEmpty(word("values")).items) {
         yaml::MapReader one(report, item, QStringLiteral("values[%1]").arg(out.size()),
-                            field::value());
+                            fieldsOf("value"));
         out.push_back(
             {one.idText(word("id")), one.prose(word("title")), readExpression(one, "format")});
         if (!taken.insert(out.back().id).second || isKnownAtPlanning(out.back().id, head, system)) {

@@ -6,6 +6,7 @@
 #include "core/procedure/Words.h"
 #include "core/procedure/load/LoaderGuided.h"
 #include "core/procedure/load/LoaderRules.h"
+#include "core/procedure/load/SchemaFields.h"
 
 #include <algorithm>
 #include <array>
@@ -182,7 +183,7 @@ RetryPolicy StepReader::retry(yaml::MapReader& in)
     RetryPolicy policy;
     if (in.has(word("retry"))) {
         yaml::MapReader inner(m_report, in.map(word("retry")), in.path(word("retry")),
-                              field::retry());
+                              fieldsOf("retry"));
         policy.attemptsMax =
             int(inner.integerOr(word("attempts-max"), policy.attemptsMax, 1, kAttemptsMax));
         policy.pause = inner.durationOr(word("pause"), policy.pause);
@@ -274,7 +275,7 @@ void StepReader::refuseMisplaced(yaml::MapReader& in, const StepTemplate& step, 
 
 StepTemplate StepReader::step(const yaml::Node& item, const Place& place)
 {
-    yaml::MapReader in(m_report, item, place.path, field::step());
+    yaml::MapReader in(m_report, item, place.path, fieldsOf("step"));
     StepTemplate step;
     const QString name = in.choice(word("do"), stepWords());
     step.kind = stepKindFrom(name).value_or(StepKind::Checks);
@@ -396,9 +397,7 @@ Block StepReader::block(const yaml::Node& item, const Place& place)
             Text::tr("a block must have exactly one key, such as once, each, on-one or repeat"));
     }
     refuseNesting(entry, out.kind, place, inner.path);
-    const std::array fields{field::once(),    field::each(), field::onOne(), field::repeat(),
-                            field::onNodes(), field::once(), field::spread()};
-    yaml::MapReader body(m_report, entry.value, inner.path, fields.at(std::size_t(out.kind)));
+    yaml::MapReader body(m_report, entry.value, inner.path, fieldsOf(entry.key));
     inner.inEach = place.inEach || out.kind == BlockKind::EachNode;
     inner.inOutage = place.inOutage || out.kind == BlockKind::Outage;
     inner.inSpread = out.kind == BlockKind::Spread;

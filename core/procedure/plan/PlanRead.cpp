@@ -5,6 +5,7 @@
 #include "core/procedure/Duration.h"
 #include "core/procedure/Words.h"
 #include "core/procedure/load/LoaderGuided.h"
+#include "core/procedure/load/SchemaFields.h"
 #include "core/procedure/plan/PlannerJudge.h"
 #include "core/procedure/yaml/YamlReader.h"
 
@@ -248,7 +249,7 @@ private:
         m_plan.greenInterval = in.duration(word("green-interval"));
         constexpr double kSpeedMax = 3600;
         m_plan.speed = in.number(word("speed"), 1, kSpeedMax);
-        yaml::MapReader users(m_report, in.map(word("users")), word("users"), field::users());
+        yaml::MapReader users(m_report, in.map(word("users")), word("users"), fieldsOf("users"));
         m_plan.cutsUsersOff = users.flagOr(word("cut-off"), false);
         m_plan.userImpact = users.text(word("impact"));
         m_plan.interruptionMax = users.durationOr(word("interruption-max"), Millis(0));
@@ -311,17 +312,17 @@ private:
                 {one.text(word("id")), severity(one), one.text(word("text"))});
         }
         for (const yaml::Node& item : in.sequenceOrEmpty(word("obligations")).items) {
-            yaml::MapReader one(m_report, item, word("obligations[]"), field::obligation());
+            yaml::MapReader one(m_report, item, word("obligations[]"), fieldsOf("obligation"));
             m_plan.obligations.push_back({one.text(word("id")), one.text(word("title")),
                                           detail::optionalText(one, "if-connection-lost")});
         }
         for (const yaml::Node& item : in.sequenceOrEmpty(word("values")).items) {
-            yaml::MapReader one(m_report, item, word("values[]"), field::value());
+            yaml::MapReader one(m_report, item, word("values[]"), fieldsOf("value"));
             m_plan.values.push_back({one.text(word("id")), one.text(word("title")),
                                      detail::optionalText(one, "format")});
         }
         for (const yaml::Node& item : in.sequenceOrEmpty(word("checks")).items) {
-            yaml::MapReader one(m_report, item, word("checks[]"), field::check());
+            yaml::MapReader one(m_report, item, word("checks[]"), fieldsOf("check"));
             m_plan.checks.push_back(check(one));
         }
     }
@@ -477,7 +478,7 @@ private:
     {
         if (in.has(word("retry"))) {
             yaml::MapReader retry(m_report, in.map(word("retry")), in.path(word("retry")),
-                                  field::retry());
+                                  fieldsOf("retry"));
             constexpr qint64 kAttemptsMax = 64;
             step.retry.attemptsMax = int(retry.integer(word("attempts-max"), 1, kAttemptsMax));
             step.retry.pause = retry.duration(word("pause"));

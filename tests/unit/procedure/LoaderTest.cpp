@@ -154,35 +154,15 @@ QStringList sorted(QStringList list)
     return list;
 }
 
-TEST(ProcedureSchema, HasTheFieldsOfTheLoaderAndNoOthers)
+TEST(ProcedureSchema, HasTheBlocksOfTheLoaderAndNoOthers)
 {
-    namespace field = procedure::field;
-    const QJsonObject root = schema();
-    const QJsonObject defs = root.value(key("$defs")).toObject();
+    const QJsonObject defs = schema().value(key("$defs")).toObject();
     const auto of = [&](const char* name) {
         return propertyNames(defs.value(key(name)).toObject());
     };
-    EXPECT_EQ(propertyNames(root), sorted(field::procedure()));
-    EXPECT_EQ(of("source"), sorted(field::source()));
-    EXPECT_EQ(of("path"), sorted(field::path()));
-    EXPECT_EQ(of("users"), sorted(field::users()));
-    EXPECT_EQ(of("parameter"), sorted(field::parameter()));
-    EXPECT_EQ(of("obligation"), sorted(field::obligation()));
-    EXPECT_EQ(of("check"), sorted(field::check()));
-    EXPECT_EQ(of("step"), sorted(field::step()));
-    EXPECT_EQ(of("retry"), sorted(field::retry()));
-    EXPECT_EQ(of("once"), sorted(field::once()));
-    EXPECT_EQ(of("each"), sorted(field::each()));
-    EXPECT_EQ(of("on-one"), sorted(field::onOne()));
-    EXPECT_EQ(of("repeat"), sorted(field::repeat()));
-    EXPECT_EQ(of("on-nodes"), sorted(field::onNodes()));
-    EXPECT_EQ(of("spread"), sorted(field::spread()));
-    EXPECT_EQ(of("value"), sorted(field::value()));
-    EXPECT_EQ(of("requirements"), sorted(field::requirements()));
-    EXPECT_EQ(of("method"), sorted(field::method()));
     EXPECT_EQ(sorted(of("onceBlock") + of("eachBlock") + of("onOneBlock") + of("repeatBlock")
                      + of("onNodesBlock") + of("outageBlock") + of("spreadBlock")),
-              sorted(field::block()));
+              sorted(procedure::field::block()));
 }
 
 QStringList enumOf(const QJsonObject& definition, const char* name)
