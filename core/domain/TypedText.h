@@ -10,9 +10,6 @@ namespace quorate {
 /// byte order mark. Invalid UTF-8 is left as it is.
 [[nodiscard]] QByteArray asPlainUtf8(const QByteArray& bytes);
 
-/// "a no-break space", for a character that looks like a space or like nothing. Otherwise empty.
-[[nodiscard]] Text oddSpaceName(QChar character);
-
 /// Like parseJsonObject, but the message of an error gives the line, the column and the cause.
 [[nodiscard]] Result<QJsonObject> parseTypedJson(const QByteArray& bytes, const JsonLimits& limits);
 

@@ -347,6 +347,20 @@ Node build(const QByteArray& text, const Limits& limits)
     return root;
 }
 
+/// "a no-break space", for a character that looks like a space or like nothing. Otherwise empty.
+Text oddSpaceName(QChar character)
+{
+    const char16_t code = character.unicode();
+    if (code == 0xa0 || code == 0x202f || code == 0x2007) {
+        return Text::tr("a no-break space");
+    }
+    const bool isOdd =
+        code > 0x7f && (character.isSpace() || character.category() == QChar::Other_Format);
+    return isOdd ? Text::tr("an invisible character (U+%1)")
+                       .arg(QString::number(code, 16).toUpper().rightJustified(4, u'0'))
+                 : Text();
+}
+
 /// Blames a tab or an unusual space in the indentation or after a name, on the line of the refusal
 /// or up to `reach` lines from it. The parser's own message would not mention it.
 Refusal explained(Refusal refusal, const QByteArray& text, int reach)
@@ -354,9 +368,6 @@ Refusal explained(Refusal refusal, const QByteArray& text, int reach)
     static const QRegularExpression structure(
         QStringLiteral("^([\\t\\p{Z}\\p{Cf}-]*)([\\w-]+:[\\p{Z}\\p{Cf}]?)?"));
     const QList<QByteArray> lines = text.split('\n');
-    if (lines.value(refusal.line - 1).startsWith("```")) {
-        return {refusal.line, 1, Text::tr("remove the Markdown code fence")};
-    }
     for (const int line : {refusal.line, refusal.line - reach, refusal.line + reach}) {
         const QString head = structure.match(QString::fromUtf8(lines.value(line - 1))).captured();
         for (int at = 0; at < head.size(); ++at) {
