@@ -246,12 +246,15 @@ Result<std::shared_ptr<Secret>> readPassword(const Arguments& arguments)
     if (!in.open(stdin, QIODevice::ReadOnly)) {
         return fail(usage(Text::tr("Cannot read the password from standard input"), {}));
     }
-    auto secret = std::make_shared<Secret>(secretIn(in.readLine(kPasswordMax)));
+    auto secret = secretIn(in.readLine(kPasswordMax));
+    if (!secret) {
+        return fail(secret.error());
+    }
     if (secret->isEmpty()) {
         return fail(usage(Text::tr("No password was given on standard input"),
                           Text::tr("Send the password, followed by a newline")));
     }
-    return secret;
+    return std::make_shared<Secret>(*std::move(secret));
 }
 
 void Session::connectAddress(const QString& address, std::function<void(const ClusterId&)> use)

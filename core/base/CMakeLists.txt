@@ -15,6 +15,7 @@ quorate_library(NAME base
     Secret.cpp
     SecretText.cpp
     Text.cpp
+    TextDecoder.cpp
     TextValue.cpp
     Time.cpp
     TimeWords.cpp

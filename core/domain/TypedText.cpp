@@ -1,25 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/domain/TypedText.h"
 
+#include "core/base/TextDecoder.h"
+
 #include <QJsonDocument>
-#include <QStringDecoder>
 
 namespace quorate {
 
-QByteArray asPlainUtf8(const QByteArray& bytes)
-{
-    QByteArray out = bytes;
-    if (bytes.startsWith("\xff\xfe") || bytes.startsWith("\xfe\xff")) {
-        out = QString(QStringDecoder(QStringDecoder::Utf16)(bytes)).toUtf8();
-    } else if (bytes.startsWith("\xef\xbb\xbf")) {
-        out.remove(0, 3);
-    }
-    return out.contains('\r') ? out.replace("\r\n", "\n").replace('\r', '\n') : out;
-}
-
 Result<QJsonObject> parseTypedJson(const QByteArray& bytes, const JsonLimits& limits)
 {
-    const QByteArray utf8 = asPlainUtf8(bytes);
+    const auto text = decodeText(bytes);
+    if (!text) {
+        return fail(ErrorKind::Validation, QStringLiteral("not-json"), text.error().text(),
+                    Text::tr("Save the file as UTF-8"));
+    }
+    const QByteArray utf8 = text->toUtf8();
     if (utf8.trimmed().isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("not-json"),
                     Text::tr("the file is empty"));

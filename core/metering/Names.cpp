@@ -11,24 +11,9 @@ constexpr std::array<const char*, field::Own> kFieldNames{
 
 constexpr QChar kBetween = u'\x1f'; ///< "unit separator": never part of a name
 
-/// What Windows-1252 has where Latin-1 has control characters (0x80 to 0x9f).
-constexpr char16_t kWindows1252[] = u"\u20ac\u0081\u201a\u0192\u201e\u2026\u2020\u2021\u02c6\u2030"
-                                    u"\u0160\u2039\u0152\u008d\u017d\u008f\u0090\u2018\u2019\u201c"
-                                    u"\u201d\u2022\u2013\u2014\u02dc\u2122\u0161\u203a\u0153\u009d"
-                                    u"\u017e\u0178";
-
 QString withCluster(const QString& pool, const QString& cluster)
 {
     return QStringLiteral("%1 (%2)").arg(pool, cluster);
-}
-
-/// The length in bytes of the first UTF-8 character in `raw`; 0 if it is invalid.
-qsizetype characterSize(std::string_view raw)
-{
-    const auto lead = uchar(raw.front());
-    const qsizetype size = lead < 0x80 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
-    return size <= qsizetype(raw.size()) && QByteArrayView(raw.data(), size).isValidUtf8() ? size
-                                                                                           : 0;
 }
 
 } // namespace
@@ -111,27 +96,9 @@ QString Names::shownPool(const QString& key) const
     return cluster.isEmpty() || poolsCalled(name).size() < 2 ? name : withCluster(name, cluster);
 }
 
-QString decoded(std::string_view raw, bool* isMixed)
+QString decoded(std::string_view utf8)
 {
-    const QByteArrayView all(raw.data(), qsizetype(raw.size()));
-    if (all.isValidUtf8()) {
-        return QString::fromUtf8(all);
-    }
-    if (isMixed != nullptr) {
-        *isMixed = true;
-    }
-    QString text;
-    while (!raw.empty()) {
-        const qsizetype size = characterSize(raw);
-        const auto byte = uchar(raw.front());
-        if (size > 0) {
-            text += QString::fromUtf8(raw.data(), size);
-        } else {
-            text += byte < 0xa0 ? QChar(kWindows1252[byte - 0x80]) : QChar(ushort(byte));
-        }
-        raw.remove_prefix(std::size_t(std::max<qsizetype>(size, 1)));
-    }
-    return text;
+    return QString::fromUtf8(utf8.data(), qsizetype(utf8.size()));
 }
 
 NameFinder::NameFinder(NameTable& table)
@@ -150,10 +117,7 @@ quint32 NameFinder::idOf(std::string_view raw)
 
 quint32 NameFinder::add(std::string_view raw)
 {
-    bool isMixed = false;
-    QString text = decoded(raw, &isMixed);
-    m_strays += isMixed ? 1 : 0;
-    text.remove(QChar::Null);
+    const QString text = decoded(raw).remove(QChar::Null);
     const std::string clean = text.trimmed().normalized(QString::NormalizationForm_C).toStdString();
     const auto found = m_known.find(clean);
     const quint32 id = found != m_known.end() ? found->second : m_table.append(clean);

@@ -76,10 +76,8 @@ struct Names {
 class NameFinder {
 public:
     explicit NameFinder(NameTable& table);
-    /// `raw` may be UTF-8 or Windows-1252. It is trimmed, and accents are composed.
+    /// `raw` is UTF-8. It is trimmed, and accents are composed.
     quint32 idOf(std::string_view raw);
-    /// The number of texts with invalid UTF-8 that was read as Windows-1252.
-    [[nodiscard]] int strayCount() const { return m_strays; }
 
 private:
     struct Hash {
@@ -93,10 +91,8 @@ private:
 
     NameTable& m_table;
     std::unordered_map<std::string, quint32, Hash, std::equal_to<>> m_known;
-    int m_strays = 0;
 };
 
-/// Decodes UTF-8. Invalid bytes are read as Windows-1252 and set `isMixed`.
-[[nodiscard]] QString decoded(std::string_view raw, bool* isMixed = nullptr);
+[[nodiscard]] QString decoded(std::string_view utf8);
 
 } // namespace quorate::metering

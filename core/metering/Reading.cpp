@@ -44,15 +44,27 @@ Error unsupported(const Text& what)
                               "output. Text files can be compressed with gzip"));
 }
 
-/// What a file is that has no header of a table, if that can be told.
-std::optional<Error> otherFormat(const std::string& bytes, const QString& head)
+Error zeroBytes()
 {
-    if (bytes.starts_with("\xd0\xcf\x11\xe0")) {
+    return makeError(
+        ErrorKind::Validation, QStringLiteral("unsupported-format"),
+        Text::tr("the file is binary, or UTF-16 without a byte order mark").capitalized(),
+        Text::tr("If it is text, save it as UTF-8, or specify its encoding, for example with "
+                 "--encoding UTF-16LE"));
+}
+
+/// What a file is that cannot be read as a table, if that can be told.
+std::optional<Error> otherFormat(const QByteArray& magic, const QString& head)
+{
+    if (magic.startsWith("\xd0\xcf\x11\xe0")) {
         return unsupported(
             Text::tr("The file is an .xls or encrypted workbook, which is not supported"));
     }
-    if (bytes.starts_with("%PDF") || bytes.starts_with("BZh") || head.contains(QChar::Null)) {
+    if (magic.startsWith("%PDF") || magic.startsWith("BZh")) {
         return unsupported(Text::tr("The file is in an unsupported binary format"));
+    }
+    if (head.contains(QChar::Null)) {
+        return zeroBytes();
     }
     for (const Foreign& each : kOtherServers) {
         if (hasLine(head, each.pattern)) {
@@ -78,7 +90,7 @@ Result<void> readTextFile(QIODevice& device, const ReadOptions& options, detail:
         return fail(std::move(source).error());
     }
     std::string bytes;
-    source->read(bytes);
+    source->read(bytes, 1);
     if (bytes.find_first_not_of(" \t\r\n") == std::string::npos) {
         return fail(source->error().value_or(detail::emptyFile()));
     }
@@ -99,9 +111,14 @@ Result<void> readTextFile(QIODevice& device, const ReadOptions& options, detail:
         into.reading().kind = QStringLiteral("lmstat");
         return detail::readLmstat(device, options, into);
     }
-    auto done = detail::readTable(device, options, into);
-    if (!done && done.error().code == QLatin1String("no-columns")) {
-        return fail(otherFormat(bytes, head).value_or(done.error()));
+    // The header of unmarked UTF-16 would be recognised, but none of its rows.
+    const bool hasZeros = head.trimmed().section(u'\n', 0, 0).contains(QChar::Null);
+    auto done = hasZeros ? fail(zeroBytes()) : detail::readTable(device, options, into);
+    if (!done
+        && (hasZeros || done.error().code == QLatin1String("no-columns")
+            || done.error().code == QLatin1String("wrong-encoding"))) {
+        device.seek(0);
+        return fail(otherFormat(device.read(4), head).value_or(done.error()));
     }
     return done;
 }
@@ -280,14 +297,6 @@ void Collector::noteTimes(const TimeReader& times, const Zone& zone, bool isZone
     if (times.clockless() > 0) {
         addNote(Text::tr("%n dates have no time of day, so midnight was assumed",
                          "%n date has no time of day, so midnight was assumed", times.clockless()));
-    }
-    int strays = 0;
-    for (const NameFinder& finder : m_finders) {
-        strays += finder.strayCount();
-    }
-    if (strays > 0) {
-        addNote(Text::tr("%n names are not valid UTF-8 and were read as Windows-1252",
-                         "%n name is not valid UTF-8 and was read as Windows-1252", strays));
     }
 }
 

@@ -118,7 +118,7 @@ struct Reading {
 struct ReadOptions {
     Zone zone = Zone::system();             ///< for times without a zone
     quint8 dates = AnyOrder;                ///< the order to assume for ambiguous dates
-    QString encoding{};                     ///< empty: detect it
+    QString encoding{};                     ///< unless it has a byte order mark; empty: UTF-8
     Columns columns{};                      ///< for columns that the header does not identify
     std::map<QString, Columns> columnsOf{}; ///< mappings given for other files, by header
     std::optional<qint64> firstDay{};       ///< for a licence log without dates; days since 1970
@@ -134,7 +134,7 @@ struct ReadOptions {
 /// Reads CSV, TSV, XLSX, FlexNet debug logs and lmstat output, detecting the format and gzip.
 /// `device` must be seekable. Validation errors: "no-columns", "ambiguous-…", "no-sheet",
 /// "no-date", "empty-file", "unsupported-format", "damaged-file", "file-too-large",
-/// "line-too-long".
+/// "line-too-long", "unknown-encoding", "wrong-encoding".
 [[nodiscard]] Result<Reading> readUsage(QIODevice& device, const ReadOptions& options);
 /// The "no-date" error that ReadOptions::firstDay resolves.
 [[nodiscard]] Error undatedLog();

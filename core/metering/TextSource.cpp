@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/metering/TextSource.h"
 
-#include "core/os/Os.h"
-
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -12,22 +10,6 @@ namespace {
 
 constexpr qint64 kPieceBytes = 1 << 20;
 constexpr std::size_t kQuotedMax = 64 * 1024; ///< longer quoted text implies a stray quote
-
-/// Detects UTF-16 without a byte-order mark: in Western text, every other byte is zero.
-std::optional<QStringConverter::Encoding> guessUtf16(const QByteArray& head)
-{
-    qsizetype even = 0;
-    qsizetype odd = 0;
-    for (qsizetype at = 0; at < head.size(); ++at) {
-        (at % 2 == 0 ? even : odd) += head.at(at) == '\0' ? 1 : 0;
-    }
-    const qsizetype many = head.size() / 5;
-    if (odd > many && even < many / 4 + 1) {
-        return QStringConverter::Utf16LE;
-    }
-    return even > many && odd < many / 4 + 1 ? std::optional(QStringConverter::Utf16BE)
-                                             : std::nullopt;
-}
 
 /// These can hold a table verbatim, which would be read together with their own headers.
 bool isArchive(const QByteArray& head)
@@ -60,23 +42,12 @@ Result<TextSource> TextSource::open(QIODevice& device, const QString& encoding)
                     Text::tr("The file is an archive, which is not supported"),
                     Text::tr("Extract the archive, then import each file"));
     }
-    if (!encoding.isEmpty()) {
-        source.m_decoder = QStringDecoder(encoding.toLatin1().constData());
-        source.m_codePage = os::codePage(encoding);
-        if (!source.m_decoder.isValid() && source.m_codePage.isEmpty()) {
-            return fail(ErrorKind::Validation, QStringLiteral("unknown-encoding"),
-                        Text::tr("The encoding \"%1\" is not known").arg(encoding),
-                        Text::tr("Use a name such as UTF-8, UTF-16, windows-1252 or windows-1251"));
-        }
-    } else if (const auto marked = QStringConverter::encodingForData(head)) {
-        if (*marked == QStringConverter::Utf8) {
-            head.remove(0, 3);
-        } else {
-            source.m_decoder = QStringDecoder(*marked);
-        }
-    } else if (const auto guessed = guessUtf16(head)) {
-        source.m_decoder = QStringDecoder(*guessed);
+    if (!TextDecoder({}, encoding).isValid()) {
+        return fail(ErrorKind::Validation, QStringLiteral("unknown-encoding"),
+                    Text::tr("The encoding \"%1\" is not known").arg(encoding),
+                    Text::tr("Use a name such as UTF-8, UTF-16, windows-1252 or windows-1251"));
     }
+    source.m_decoder = TextDecoder(head, encoding);
     return source;
 }
 
@@ -99,19 +70,18 @@ QByteArray TextSource::nextBytes(qint64 size)
     return piece;
 }
 
-bool TextSource::read(std::string& text)
+bool TextSource::read(std::string& text, qint64 line)
 {
     const QByteArray piece = std::exchange(m_head, {}) + nextBytes(kPieceBytes);
-    if (m_decoder.isValid()) {
-        text += QString(m_decoder(piece)).toStdString();
-    } else if (!m_codePage.isEmpty()) {
-        QString characters = QString::fromLatin1(piece);
-        for (QChar& character : characters) {
-            character = m_codePage.at(character.unicode());
-        }
-        text += characters.toStdString();
-    } else {
-        text.append(piece.constData(), std::size_t(piece.size()));
+    const QByteArray utf8 = m_decoder.decode(piece).toUtf8();
+    text.append(utf8.constData(), std::size_t(utf8.size()));
+    if (m_decoder.hasError() && !m_error) {
+        TextFault fault = m_decoder.faultIn(QString::fromStdString(text));
+        fault.line += line - 1;
+        m_error = makeError(
+            ErrorKind::Validation, QStringLiteral("wrong-encoding"), fault.text().capitalized(),
+            Text::tr("Save the file as UTF-8 (in Excel, as \"CSV UTF-8\"), or specify its "
+                     "encoding, for example with --encoding windows-1252"));
     }
     return !piece.isEmpty();
 }
@@ -149,7 +119,7 @@ bool RowReader::fill()
     }
     m_text.erase(0, m_from);
     m_from = 0;
-    m_isDone = !m_source.read(m_text);
+    m_isDone = !m_source.read(m_text, m_nextLine);
     return !m_isDone;
 }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/TextDecoder.h"
 #include "core/metering/Gunzip.h"
 
 #include <QIODevice>
-#include <QStringDecoder>
 
 #include <deque>
 #include <optional>
@@ -14,14 +14,13 @@
 
 namespace quorate::metering {
 
-/// Reads a file from its start in chunks, decompresses gzip, and converts it to UTF-8. The encoding
-/// comes from a byte-order mark, from zero bytes (UTF-16) or from `encoding`. Otherwise the bytes
-/// pass through unchanged, for `decoded` to handle later.
+/// Reads a file from its start in chunks, decompresses gzip, and converts it to UTF-8.
 class TextSource {
 public:
     [[nodiscard]] static Result<TextSource> open(QIODevice& device, const QString& encoding);
-    /// Appends the next chunk. Returns false at the end of the file or after an error.
-    bool read(std::string& text);
+    /// Appends the next chunk to `text`, which begins in line `line`. Returns false at the end of
+    /// the file or after an error.
+    bool read(std::string& text, qint64 line);
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
 
 private:
@@ -32,10 +31,9 @@ private:
 
     QIODevice& m_device;
     std::unique_ptr<Gunzip> m_gunzip;
-    QByteArray m_head; ///< read to detect the encoding, and not yet passed on
+    QByteArray m_head; ///< read to find the byte order mark, and not yet passed on
     std::optional<Error> m_error;
-    QStringDecoder m_decoder; ///< invalid if no conversion is needed
-    QString m_codePage;       ///< replaces the decoder where Qt lacks the encoding
+    TextDecoder m_decoder{QByteArrayView()};
 };
 
 /// Reads a file line by line, or a table row by row.

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/TextDecoder.h"
 #include "core/net/CurlProxy.h"
 #include "core/net/Handshake.h"
 #include "core/net/TrustStore.h"
@@ -7,7 +8,6 @@
 #include <QHostAddress>
 #include <QHostInfo>
 #include <QRegularExpression>
-#include <QStringDecoder>
 #include <QTimer>
 
 #include <algorithm>
@@ -142,14 +142,16 @@ Result<TlsEndpoint> parseHostOrEndpoint(const QString& text)
 
 std::vector<ListedEndpoint> readEndpointList(const QByteArray& bytes)
 {
-    static const QRegularExpression lineEnd(QStringLiteral("\r\n|\r|\n"));
-    const auto encoding = QStringConverter::encodingForData(bytes).value_or(QStringConverter::Utf8);
-    QString text = QStringDecoder(encoding).decode(bytes);
-    // Zeros remain of UTF-16 without a byte order mark.
-    text.remove(QChar(0)).remove(QChar(QChar::ByteOrderMark));
+    auto text = decodeText(bytes);
+    if (!text) {
+        return {{int(text.error().line),
+                 fail(ErrorKind::Validation, QStringLiteral("wrong-encoding"),
+                      text.error().what.capitalized(), Text::tr("Save the file as UTF-8"))}};
+    }
+    text->remove(QChar::ByteOrderMark); // lists that were joined have several
     std::vector<ListedEndpoint> listed;
     int number = 0;
-    for (const QString& line : text.split(lineEnd)) {
+    for (const QString& line : text->split(u'\n')) {
         ++number;
         if (const QString entry = line.section(u'#', 0, 0).trimmed(); !entry.isEmpty()) {
             listed.push_back({number, parseHostOrEndpoint(entry)});

@@ -201,6 +201,12 @@ void ImportController::setDates(quint8 order)
     look();
 }
 
+void ImportController::setEncoding(const QString& name)
+{
+    m_options.encoding = name;
+    look();
+}
+
 void ImportController::setZone(const metering::Zone& zone)
 {
     m_options.zone = zone;

@@ -27,7 +27,8 @@ public:
     /// Maps the column to a ReadOptions::columns name and unmaps any other column with that name.
     /// An empty name skips the column.
     void setMeaning(int column, const QString& name);
-    void setDates(quint8 order); ///< metering::Order
+    void setDates(quint8 order);           ///< metering::Order
+    void setEncoding(const QString& name); ///< empty: UTF-8
     void setZone(const metering::Zone& zone);
     void setFirstDay(QDate day); ///< for a log without dates; invalid: not given
     void setSheets(const QStringList& names);

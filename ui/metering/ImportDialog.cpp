@@ -2,6 +2,7 @@
 #include "ui/metering/ImportDialog.h"
 
 #include "core/base/Clock.h"
+#include "core/base/TextDecoder.h"
 #include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
@@ -55,6 +56,40 @@ std::vector<std::pair<QString, QString>> meanings()
             {word("version"), ImportDialog::tr("Version")},
             {word("pool"), ImportDialog::tr("Pool")},
             {word("reason"), ImportDialog::tr("Reason for denial")}};
+}
+
+/// Offers those of the common encodings that this system can decode.
+QComboBox* makeEncodingCombo(QWidget* parent)
+{
+    const std::vector<std::pair<QString, std::vector<const char*>>> scripts{
+        {ImportDialog::tr("Western European"),
+         {"windows-1252", "ISO-8859-15", "IBM850", "macintosh"}},
+        {ImportDialog::tr("Central European"), {"windows-1250", "ISO-8859-2"}},
+        {ImportDialog::tr("Cyrillic"), {"windows-1251", "KOI8-R"}},
+        {ImportDialog::tr("Greek"), {"windows-1253"}},
+        {ImportDialog::tr("Turkish"), {"windows-1254"}},
+        {ImportDialog::tr("Hebrew"), {"windows-1255"}},
+        {ImportDialog::tr("Arabic"), {"windows-1256"}},
+        {ImportDialog::tr("Baltic"), {"windows-1257"}},
+        {ImportDialog::tr("Vietnamese"), {"windows-1258"}},
+        {ImportDialog::tr("Thai"), {"windows-874"}},
+        {ImportDialog::tr("Japanese"), {"Shift_JIS"}},
+        {ImportDialog::tr("Chinese"), {"GB18030", "Big5"}},
+        {ImportDialog::tr("Korean"), {"EUC-KR"}},
+        {ImportDialog::tr("Unicode"), {"UTF-16LE", "UTF-16BE"}}};
+    auto* combo = new QComboBox(parent);
+    combo->setObjectName(QStringLiteral("importEncodingCombo"));
+    combo->setAccessibleName(ImportDialog::tr("Encoding"));
+    combo->setToolTip(ImportDialog::tr("Applies to files that have no byte order mark."));
+    combo->addItem(QStringLiteral("UTF-8"), QString());
+    for (const auto& [script, names] : scripts) {
+        for (const char* each : names) {
+            if (const QString name = QString::fromLatin1(each); TextDecoder({}, name).isValid()) {
+                combo->addItem(QStringLiteral("%1 (%2)").arg(script, name), name);
+            }
+        }
+    }
+    return combo;
 }
 
 /// The last column takes the spare room if `stretch` is set.
@@ -206,6 +241,7 @@ QWidget* ImportDialog::makeOptions()
     dates->addItem(tr("Month first"), metering::MonthFirst);
     dates->addItem(tr("Year first"), metering::YearFirst);
     m_dates = dates;
+    m_encodings = makeEncodingCombo(page);
     m_firstDay = new QLineEdit(page);
     m_firstDay->setObjectName(QStringLiteral("importFirstDayEdit"));
     m_firstDay->setAccessibleName(tr("Date of the first line"));
@@ -214,7 +250,8 @@ QWidget* ImportDialog::makeOptions()
     m_options->setContentsMargins(0, 0, 0, 0);
     m_options->setHorizontalSpacing(m_context.theme.px(12));
     m_options->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
-    for (QWidget* field : std::initializer_list<QWidget*>{m_zones, dates, m_firstDay}) {
+    for (QWidget* field :
+         std::initializer_list<QWidget*>{m_zones, dates, m_encodings, m_firstDay}) {
         m_options->addRow(field->accessibleName(), field);
     }
     m_options->setRowVisible(m_firstDay, false);
@@ -223,6 +260,8 @@ QWidget* ImportDialog::makeOptions()
     });
     connect(dates, &QComboBox::activated, this,
             [this, dates](int at) { m_controller.setDates(quint8(dates->itemData(at).toUInt())); });
+    connect(m_encodings, &QComboBox::activated, this,
+            [this](int at) { m_controller.setEncoding(m_encodings->itemData(at).toString()); });
     connect(m_firstDay, &QLineEdit::textChanged, this, [this](const QString& text) {
         m_controller.setFirstDay(QDate::fromString(text.trimmed(), Qt::ISODate));
     });
@@ -274,6 +313,11 @@ void ImportDialog::showState()
         m_zones->setCurrentIndex(m_zones->findText(zone));
     }
     m_dates->setCurrentIndex(m_dates->findData(m_controller.options().dates));
+    const QString& encoding = m_controller.options().encoding;
+    if (m_encodings->findData(encoding) < 0) { // recalled from an import on the command line
+        m_encodings->addItem(encoding, encoding);
+    }
+    m_encodings->setCurrentIndex(m_encodings->findData(encoding));
     if (const auto day = m_controller.options().firstDay; day && m_firstDay->isHidden()) {
         const QSignalBlocker quiet(m_firstDay);
         m_firstDay->setText(wallClock(*day * metering::kDayMs, {}).date().toString(Qt::ISODate));
@@ -293,6 +337,7 @@ void ImportDialog::showState()
 void ImportDialog::showSheets()
 {
     const auto& sheets = m_controller.preview()->reading.sheets;
+    m_options->setRowVisible(m_encodings, sheets.empty());
     if (m_sheets.empty() && sheets.size() > 1) {
         auto* list = new QVBoxLayout;
         m_options->insertRow(0, tr("Sheets"), list);
@@ -479,7 +524,7 @@ void ImportDialog::showProblems()
         m_notice->setNotice(Glyph::Ring, Tone::Accent,
                             visibleText(Text::sentences({why.message, why.cure}).translated()));
     } else {
-        m_notice->setError(why);
+        showImportError(*m_notice, why);
     }
 }
 
@@ -488,6 +533,10 @@ void showImportError(NoticeBar& notice, const Error& error)
     if (error.code == QLatin1String("counted-twice")) {
         notice.setNotice(Glyph::Cross, Tone::Bad,
                          visibleText(Text::sentences({error.message, error.cure}).translated()));
+    } else if (error.code == QLatin1String("wrong-encoding")) {
+        const Text cure = Text::tr("Select the file's encoding in the import dialog");
+        notice.setNotice(Glyph::Cross, Tone::Bad,
+                         Text::sentences({error.message, cure}).translated());
     } else {
         notice.setError(error);
     }

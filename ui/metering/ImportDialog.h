@@ -62,6 +62,7 @@ private:
     QFormLayout* m_options = nullptr;
     QComboBox* m_zones = nullptr;
     QComboBox* m_dates = nullptr;
+    QComboBox* m_encodings = nullptr;
     QLineEdit* m_firstDay = nullptr; ///< shown only for a log without dates
     QCheckBox* m_removeOld = nullptr;
     NoticeBar* m_notice = nullptr;

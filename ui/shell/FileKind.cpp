@@ -2,6 +2,7 @@
 #include "ui/shell/FileKind.h"
 
 #include "core/base/PlainFile.h"
+#include "core/base/TextDecoder.h"
 #include "core/certificate/Read.h"
 #include "core/domain/ClusterFile.h"
 
@@ -29,12 +30,11 @@ FileKind fileKindOf(const QString& path)
     if (file.size() <= certificate::ReadLimits::kBytesMax && isCertificate(begin)) {
         return FileKind::Certificate;
     }
-    const QByteArray letters =
-        QByteArray(begin).replace('\0', ""); // PowerShell redirects as UTF-16
-    if (letters.contains("\nhash:") && letters.contains("\nprocedure:")) {
+    const QString text = TextDecoder(begin).decode(begin);
+    if (text.contains(u"\nhash:") && text.contains(u"\nprocedure:")) {
         return FileKind::Plan;
     }
-    const bool isText = file.size() <= ClusterFile::kBytesMax && !begin.contains('\0');
+    const bool isText = file.size() <= ClusterFile::kBytesMax && !text.contains(QChar::Null);
     return isText ? FileKind::Cluster : FileKind::Package;
 }
 

@@ -131,8 +131,8 @@ Result<std::shared_ptr<const Secret>> keyPassword(const Arguments& arguments)
     if (auto checked = requirePrivate(QFile(path), "password-exposed"); !checked) {
         return fail(std::move(checked).error());
     }
-    return readPlainFile(path, kBytesMax).map([](QByteArray text) {
-        return std::make_shared<const Secret>(secretIn(std::move(text)));
+    return readPlainFile(path, kBytesMax).and_then(&secretIn).map([](Secret secret) {
+        return std::make_shared<const Secret>(std::move(secret));
     });
 }
 

@@ -29,7 +29,7 @@ Result<SecretSettings> secretsIn(const Arguments& arguments)
         if (auto checked = requirePrivate(QFile(path), "credentials-exposed"); !checked) {
             return fail(std::move(checked).error());
         }
-        auto secret = readPlainFile(path, kSecretBytesMax).map(&secretIn);
+        auto secret = readPlainFile(path, kSecretBytesMax).and_then(&secretIn);
         if (!secret || secret->isEmpty()) {
             return fail(secret ? usage(Text::tr("%1 is empty").arg(path)) : secret.error());
         }

@@ -31,6 +31,20 @@ Text filesReadIn(const QString& zone, std::vector<PastImport> imports, const Pas
     return shown.isEmpty() ? Text() : Text::list(shown);
 }
 
+/// The encoding that releases up to 0.6 guessed for a file which `past` cannot read without one.
+/// Empty if that is not the cause of `error`.
+QString guessedEncoding(const PastImport& past, const Error& error, const PastImport& file)
+{
+    if (!past.options().encoding.isEmpty()) {
+        return {};
+    }
+    if (error.code == QLatin1String("wrong-encoding")) {
+        return QStringLiteral("windows-1252");
+    }
+    const bool isUnmarkedUtf16 = error.code == QLatin1String("unsupported-format");
+    return isUnmarkedUtf16 ? file.options().encoding : QString();
+}
+
 /// Reads the file as its own earlier imports did, to find the rows that they added. Returns
 /// whether that was possible for all of them.
 Result<bool> addEarlier(FileImport& import, QFile& file, const ImportMemory& memory,
@@ -44,7 +58,16 @@ Result<bool> addEarlier(FileImport& import, QFile& file, const ImportMemory& mem
             continue;
         }
         file.seek(0);
-        auto reading = metering::readUsage(file, past.options());
+        metering::ReadOptions options = past.options();
+        auto reading = metering::readUsage(file, options);
+        options.encoding =
+            reading ? QString() : guessedEncoding(past, reading.error(), import.file);
+        if (!options.encoding.isEmpty()) {
+            file.seek(0);
+            reading = metering::readUsage(file, options);
+            // The guess was made for each name, so those in UTF-8 were stored differently.
+            isCompared = isCompared && isReplacement;
+        }
         const bool isReadOtherwiseNow =
             past.fingerprint == import.file.fingerprint
             && (reading

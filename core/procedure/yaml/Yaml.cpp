@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/yaml/Yaml.h"
 
-#include "core/domain/TypedText.h"
+#include "core/base/TextDecoder.h"
 #include "core/procedure/yaml/YamlMerge.h"
 
 #include <QRegularExpression>
@@ -413,7 +413,14 @@ Result<Node> parse(const QByteArray& text, const QString& fileName, const QStrin
     if (text.size() > limits.bytesMax) {
         return refused(1, 1, Text::tr("the file is larger than %1 bytes").arg(limits.bytesMax));
     }
-    const QByteArray plain = asPlainUtf8(text);
+    const auto decoded = decodeText(text);
+    if (!decoded) {
+        const TextFault& fault = decoded.error();
+        auto refusal = refused(int(fault.line), int(fault.column), fault.what);
+        refusal.value().cure = Text::tr("Save the file as UTF-8");
+        return refusal;
+    }
+    const QByteArray plain = decoded->toUtf8();
     const auto refusedFor = [&](const Refusal& cause, int reach) {
         const Refusal refusal = explained(cause, plain, reach);
         return refused(refusal.line, refusal.column, refusal.text);

@@ -195,6 +195,8 @@ TEST(RealServers, AnEndpointIsReadAsPeopleWriteIt)
     EXPECT_EQ(listed[2].endpoint->text(), text("[::1]:443"));
     EXPECT_EQ(readEndpointList(QByteArray::fromHex("fffe61003a003100")).at(0).endpoint->text(),
               text("a:1"));
+    EXPECT_EQ(readEndpointList(QByteArray::fromHex("61003a003100")).at(0).endpoint.error().code,
+              text("wrong-encoding"));
     for (const char* bad : {"a.example.org", "ftp://a:21", "http://a/", "a:0", ":443", "a b:1"}) {
         EXPECT_EQ(said(bad), text("bad-endpoint")) << bad;
     }

@@ -209,6 +209,27 @@ TEST_F(Metering, UndoesTheLastImport)
     EXPECT_FALSE(pane->controller().canUndoImport());
 }
 
+TEST_F(Metering, OffersEncodingsForAFileThatIsNotUtf8)
+{
+    context.home = home.path();
+    open({.days = 0});
+    const QByteArray bytes =
+        "user,product,start,end\n\xc8\xe2\xe0\xed,P,2026-03-01 09:00,2026-03-01 10:00\n";
+    preview("u.csv", bytes);
+    EXPECT_EQ(find<NoticeBar>("importNotice").text(),
+              text("Line 2, column 1: the text is not valid UTF-8. Select the file's encoding in "
+                   "the import dialog."));
+    EXPECT_FALSE(find<QAbstractButton>("importButton").isEnabled());
+    EXPECT_TRUE(find<QComboBox>("importEncodingCombo").isVisible());
+    pick("importEncodingCombo",
+         find<QComboBox>("importEncodingCombo").findData(text("windows-1251")));
+    confirmImport(1);
+    EXPECT_EQ(pane->controller().data()->sessions.names().text(metering::field::User, 1), u"Иван");
+    preview("u.csv", bytes);
+    EXPECT_EQ(find<QComboBox>("importEncodingCombo").currentText(),
+              text("Cyrillic (windows-1251)"));
+}
+
 TEST_F(Metering, AsksForTheDateOfALogThatHasNone)
 {
     context.home = home.path();

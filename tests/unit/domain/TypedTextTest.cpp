@@ -45,6 +45,7 @@ TEST(TypedClusterFile, AMistakeIsNamedWithItsLineAndColumn)
     EXPECT_TRUE(said(" \"system", " // ours\n\"system").starts_with("line 2, column 2: "));
     EXPECT_TRUE(said(" \"nodes", "\xc2\xa0\"nodes").starts_with("line 3, column 1: "));
     EXPECT_TRUE(said("{\"format", "```json\n{\"format").starts_with("line 1, column 1: "));
+    EXPECT_EQ(said("mss", "m\xdf"), "line 2, column 14: the text is not valid UTF-8");
     EXPECT_TRUE(said("\"mss\",", "\"mss\"").starts_with("line 2, column 18: "));
 }
 

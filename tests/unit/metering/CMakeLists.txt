@@ -13,6 +13,7 @@ quorate_test(NAME metering_unit IN metering_tests LABEL unit
 quorate_test(NAME usage_store_unit IN metering_tests LABEL unit
   SOURCES
     DeletionTest.cpp
+    EncodingTest.cpp
     NotationsTest.cpp
     Postgres.cpp
     SamplesTest.cpp

@@ -69,6 +69,17 @@ TEST_F(MeterCommand, TakesAnOrdinaryFileAndSaysThePeaks)
     EXPECT_TRUE(run("meter report --pdf").output.startsWith("%PDF"));
 }
 
+TEST_F(MeterCommand, TellsAScriptThatAFileIsNotUtf8)
+{
+    folder.write(text("u.csv"),
+                 "user,product,start,end\nJ\xf6rg,P,2024-05-01 08:00,2024-05-01 09:00\n");
+    const auto refused = run("meter import u.csv --json");
+    EXPECT_NE(refused.exitCode, 0);
+    EXPECT_TRUE(refused.output.contains("wrong-encoding")) << refused.output.toStdString();
+    EXPECT_TRUE(run("meter import u.csv").errors.contains("--encoding windows-1252"));
+    EXPECT_EQ(json(run("meter import u.csv --encoding windows-1252 --json"))[text("added")], 1);
+}
+
 TEST_F(MeterCommand, GivesTheVerdictAndNeverPassesOnNothing)
 {
     folder.write(text("none.csv"), "user,product,start,end\n");

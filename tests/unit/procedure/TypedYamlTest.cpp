@@ -46,6 +46,14 @@ TEST(TypedYaml, MeansTheSameHoweverItWasTypedOrSaved)
     }
 }
 
+TEST(TypedYaml, AnotherEncodingIsRefused)
+{
+    EXPECT_EQ(typedYaml(typedSample("2 s\n", "2 s # caf\xe9")),
+              "f:6:18: the text is not valid UTF-8");
+    EXPECT_EQ(typedYaml(QByteArray::fromHex("61003a0020003100")),
+              "f:1:2: the file is binary, or UTF-16 without a byte order mark");
+}
+
 TEST(TypedYaml, ATabOrANoBreakSpaceIsNamedWithItsLineAndColumn)
 {
     EXPECT_TRUE(

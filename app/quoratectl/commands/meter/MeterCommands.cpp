@@ -230,7 +230,7 @@ std::vector<OptionSpec> meterImportOptions(const OptionSpec& zone, const OptionS
         {"--column-zone", "NAME",
          Text::tr("time zone of a column whose header is ambiguous, such as Start (IST)")},
         {"--encoding", "NAME",
-         Text::tr("encoding of the file, if it cannot be detected, such as windows-1251")},
+         Text::tr("encoding of a file that is not UTF-8, such as windows-1252")},
         {"--replace", "",
          Text::tr(
              "replace earlier imports of this file that had another time zone or other settings")},
