@@ -381,20 +381,19 @@ void Flow::offerOverrides(const std::vector<procedure::CheckResult>& failed)
     m_state.attention->findings += findingsNamed(names, failed, problems);
 }
 
-void Flow::offerLaterProblems()
+std::vector<procedure::CheckResult> Flow::laterProblems()
 {
     if (!m_state.watch.judgesFindings || m_state.watch.overrides.empty()
         || !m_state.live.snapshot) {
-        return;
+        return {};
     }
-    const QStringList covered = overridesFor(m_state);
     std::vector<procedure::CheckResult> later;
     for (const quorum::Problem& problem : quorum::findFaults(reading()).service.problems) {
         const auto isNamed = [&problem](const OverrideView& given) {
             return quorum::namesCheck(given.check.section(u':', 0, 0), problem.id);
         };
         if (std::ranges::any_of(m_state.watch.overrides, isNamed)
-            && !quorum::excusesProblem(covered, problem)) {
+            && !quorum::excusesProblem(policy().repairs, problem)) {
             later.push_back({problem.id,
                              {},
                              Severity::Error,
@@ -404,7 +403,7 @@ void Flow::offerLaterProblems()
                              {}});
         }
     }
-    offerOverrides(later);
+    return later;
 }
 
 void Flow::offerIfAwaited(const QString& reason, const QString& check)
@@ -455,7 +454,7 @@ void Flow::limitPassed()
     case Stage::WaitBack:
     case Stage::WaitReady:
         stop(PauseReason::LimitPassed);
-        offerLaterProblems();
+        offerOverrides(laterProblems());
         return;
     case Stage::Idle:
     case Stage::Between:

@@ -27,8 +27,8 @@ public:
     void pause(PauseReason reason, const Text& what, std::optional<Error> error = {});
     /// Lets the operator override those of the checks that may be, if the run has just paused.
     void offerOverrides(const std::vector<procedure::CheckResult>& failed);
-    /// Offers the problems of an overridden check that its override does not cover.
-    void offerLaterProblems();
+    /// The problems of an overridden check that its override does not cover.
+    [[nodiscard]] std::vector<procedure::CheckResult> laterProblems();
     void offerIfAwaited(const QString& reason, const QString& check);
     /// Pauses if the service was interrupted for too long, unless that would keep a node out.
     bool stopsForInterruption();

@@ -99,7 +99,7 @@ void refuseToLeave(Flow& flow, const Text& why, const std::vector<quorum::Proble
         return;
     }
     pauseOnceSettled(flow, PauseReason::GateRefused, why);
-    flow.offerLaterProblems();
+    flow.offerOverrides(flow.laterProblems());
     for (const quorum::Problem& problem : problems) {
         procedure::CheckResult check;
         check.id = problem.id;

@@ -150,6 +150,28 @@ bool hasJustReturned(Flow& flow)
     return false;
 }
 
+/// A finding beside an overridden one is the operator's to decide, so the run does not wait for its
+/// time limit once every node is ready.
+bool pausesForLaterProblems(Flow& flow)
+{
+    const std::vector<procedure::CheckResult> later = flow.laterProblems();
+    if (later.empty() || flow.state().phase != RunPhase::Running
+        || flow.now() - flow.state().stageSince < kSlowStartGrace) {
+        return false;
+    }
+    if (const quorum::VoterCount now = quorum::countVoters(flow.reading());
+        now.ready < now.voters) {
+        return false;
+    }
+    Wait found;
+    for (const procedure::CheckResult& problem : later) {
+        found.add({problem.id, problem.text});
+    }
+    flow.pause(QStringLiteral("checks-failed"), found.text);
+    flow.offerOverrides(later);
+    return true;
+}
+
 } // namespace
 
 Wait polling()
@@ -254,6 +276,9 @@ void Waits::judgeWaitBack()
             m_flow.pause(PauseReason::VerificationFailed, m_state.live.memory.missing);
             return;
         }
+        if (!back.green && pausesForLaterProblems(m_flow)) {
+            return;
+        }
         const TimePoint observedAt = answered ? record->last->observedAt : m_flow.now();
         m_state.live.memory.back =
             quorum::advance(m_state.live.memory.back, back, observedAt, criteria);
@@ -331,6 +356,9 @@ void Waits::judgeWaitReady()
     }
     reading.green = reading.missing.isEmpty();
     m_flow.waitFor(notBack(m_state, reading));
+    if (!reading.green && pausesForLaterProblems(m_flow)) {
+        return;
+    }
     if (reading.wrongVersion && m_flow.isRoundComplete()) {
         m_flow.pause(PauseReason::WrongVersion, m_state.live.memory.missing);
         return;
