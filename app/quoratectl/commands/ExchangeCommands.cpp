@@ -205,8 +205,25 @@ void saySteps(const TextList& steps, bool isJson)
     print(Text::tr("Waiting until all endpoints serve the new certificate"));
 }
 
-void follow(Session& session, Async<ExchangeProgress> progress)
+/// Each node's restart can take minutes.
+void sayNodeSteps(Session& session, const ClusterId& id)
 {
+    const service::ClusterService* cluster = session.services().clusters().service(id);
+    if (cluster == nullptr || session.arguments().json()) {
+        return;
+    }
+    QObject::connect(cluster, &service::ClusterService::changeProgressed, &session,
+                     [last = -1](const service::ChangeProgress& now) mutable {
+                         if (now.steps > 1 && !now.ended
+                             && std::exchange(last, now.done) != now.done) {
+                             print(Text::layout("  %1").arg(now.step));
+                         }
+                     });
+}
+
+void follow(Session& session, const ClusterId& id, Async<ExchangeProgress> progress)
+{
+    sayNodeSteps(session, id);
     QObject::connect(
         &session.services().exchanges(), &service::ExchangeService::progressed, &session,
         [isJson = session.arguments().json(), last = -1](const ExchangeProgress& now) mutable {
@@ -270,7 +287,7 @@ void apply(Session& session, const ExchangeWish& wish, const ExchangePreview& pr
         Text::tr("Install the certificate on %n endpoints?",
                  "Install the certificate on %n endpoint?", preview.pair.sites.size());
     if (preview.isByHand || hasConsent(session, question)) {
-        follow(session, session.services().exchanges().apply(wish));
+        follow(session, wish.cluster, session.services().exchanges().apply(wish));
     }
 }
 
@@ -354,7 +371,7 @@ void restoreSavedPair(Session& session, const ClusterId& id)
                 printVerdict(importVerdict(target));
             }
             if (hasConsent(session, Text::tr("Restore this certificate?"))) {
-                follow(session,
+                follow(session, id,
                        session.services().exchanges().goBack(
                            id, pair, folder, target.sha256, restartConsentOf(session.arguments())));
             }
