@@ -33,7 +33,6 @@ quorate_program(NAME quorate-sandbox
     node/Backups.cpp
     node/ClusterCertificate.cpp
     node/Consensus.cpp
-    node/EventHub.cpp
     node/Faults.cpp
     node/Host.cpp
     node/Members.cpp

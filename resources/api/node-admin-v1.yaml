@@ -48,11 +48,6 @@ paths:
       responses:
         "200": { description: A token, content: { application/json: { schema: { $ref: "#/components/schemas/Session" } } } }
         default: { $ref: "#/components/responses/Problem" }
-    delete:
-      operationId: logOut
-      responses:
-        "204": { description: The token is no longer good }
-        default: { $ref: "#/components/responses/Problem" }
   /node:
     get:
       operationId: getNode
@@ -197,12 +192,6 @@ paths:
       operationId: getPackage
       responses:
         "200": { description: The package, content: { application/json: { schema: { $ref: "#/components/schemas/Package" } } } }
-        default: { $ref: "#/components/responses/Problem" }
-    delete:
-      operationId: removePackage
-      parameters: [ { $ref: "#/components/parameters/IdempotencyKey" } ]
-      responses:
-        "204": { description: Removed }
         default: { $ref: "#/components/responses/Problem" }
   /packages/uploads:
     options:
@@ -418,17 +407,6 @@ paths:
         content: { application/json: { schema: { $ref: "#/components/schemas/CertificateReplaced" } } }
       responses:
         "200": { $ref: "#/components/responses/ClusterCertificate" }
-        default: { $ref: "#/components/responses/Problem" }
-  /events:
-    get:
-      operationId: events
-      summary: |
-        Server-sent events. `event:` is one of node, cluster, member, operation, package, lease, or reset (the events after
-        Last-Event-ID are no longer kept: read everything again). `data:` is the Node, Cluster, Member, Operation,
-        Package, {lease} or {}. Comments keep the connection alive at least every 15 s.
-      parameters: [ { name: Last-Event-ID, in: header, schema: { type: string } } ]
-      responses:
-        "200": { description: The stream, content: { text/event-stream: { schema: { type: string } } } }
         default: { $ref: "#/components/responses/Problem" }
 components:
   securitySchemes:

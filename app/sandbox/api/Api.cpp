@@ -102,13 +102,6 @@ void Api::logIn(const httplib::Request& in, httplib::Response& out, const QByteA
               {QStringLiteral("canWrite"), session.canWrite}});
 }
 
-void Api::logOut(const httplib::Request& in)
-{
-    const QByteArray token = QByteArray::fromStdString(in.get_header_value("Authorization")).mid(7);
-    const std::lock_guard lock(m_sessionsMutex);
-    m_sessions.erase(sha256Hex(token));
-}
-
 QString header(const httplib::Request& in, const char* name)
 {
     return QString::fromStdString(in.get_header_value(name));

@@ -56,7 +56,6 @@ public:
                     const std::vector<QJsonObject>& items, bool tagged = false) const;
 
     void logIn(const httplib::Request& in, httplib::Response& out, const QByteArray& body);
-    void logOut(const httplib::Request& in);
 
 private:
     [[nodiscard]] bool prepare(const httplib::Request& in, httplib::Response& out, Auth auth);

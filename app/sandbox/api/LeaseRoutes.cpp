@@ -114,7 +114,6 @@ Result<Answer> changeLease(Api& api, const QString& verb, const QJsonObject& bod
     if (!changed) {
         return fail(changed.error());
     }
-    api.node().events().publish("lease", answerBody(lease));
     if (verb == QLatin1String("DELETE")) {
         return Answer{204, {}, {}, true};
     }

@@ -234,11 +234,6 @@ void installPackages(Api& api, Http& server)
                    sendProblem(in, out, 404, QStringLiteral("package-unknown"),
                                QStringLiteral("This package is not staged on this node"));
                }));
-    server.Delete("/api/v1/packages/([^/]+)", api.acting([&api](const httplib::Request& in,
-                                                                const Request&) -> Result<Answer> {
-        const Result<void> removed = api.node().software().removePackage(matched(in, 1));
-        return removed ? Result<Answer>(Answer{204, {}, {}, true}) : fail(removed.error());
-    }));
     server.Get("/api/v1/updates",
                api.reading([&api](const httplib::Request&, httplib::Response& out) {
                    sendJson(out, 200, api.node().software().updates());

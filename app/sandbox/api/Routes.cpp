@@ -14,9 +14,6 @@ namespace quorate::sandbox {
 
 namespace {
 
-constexpr int kEventPatienceMs = 500;
-constexpr Millis kKeepAlive = Seconds(10);
-
 QString requestId(const httplib::Request& in)
 {
     static const QRegularExpression allowed(QStringLiteral("^[A-Za-z0-9._-]{1,64}$"));
@@ -47,39 +44,6 @@ void installSession(Api& api, Http& server)
                 wipeBytes(*body);
             },
             Auth::None));
-    server.Delete("/api/v1/session", api.writing(
-                                         [&api](const httplib::Request& in, httplib::Response& out,
-                                                const Reader& reader) {
-                                             (void)readBody(in, reader);
-                                             api.logOut(in);
-                                             out.status = 204;
-                                         },
-                                         Auth::Read));
-}
-
-void installEvents(Api& api, Http& server)
-{
-    server.Get(
-        "/api/v1/events", api.reading([&api](const httplib::Request& in, httplib::Response& out) {
-            bool isNumber = false;
-            const qint64 given = header(in, "Last-Event-ID").toLongLong(&isNumber);
-            auto last = std::make_shared<qint64>(isNumber ? given : api.node().events().newest());
-            auto quietSince = std::make_shared<TimePoint>(TimePoint{});
-            out.set_header("Cache-Control", "no-store");
-            out.set_chunked_content_provider(
-                "text/event-stream", [&api, last, quietSince](size_t, httplib::DataSink& sink) {
-                    QByteArray text = api.node().events().after(*last, kEventPatienceMs);
-                    const TimePoint now = api.node().clock().now();
-                    if (text.isEmpty() && now - *quietSince > kKeepAlive) {
-                        text = ": still here\n\n";
-                    }
-                    if (text.isEmpty()) {
-                        return sink.is_writable();
-                    }
-                    *quietSince = now;
-                    return sink.write(text.constData(), static_cast<size_t>(text.size()));
-                });
-        }));
 }
 
 void installInternal(Api& api, Http& server)
@@ -147,7 +111,6 @@ void installRoutes(Api& api, Http& server)
     installPackages(api, server);
     installMetering(api, server);
     installProducts(api, server);
-    installEvents(api, server);
     installInternal(api, server);
 }
 

@@ -38,7 +38,7 @@ int certificateCallback(SSL* ssl, void* server)
 /// Newer versions of cpp-httplib ask whether the task was taken; older ones want no answer.
 using Taken = decltype(std::declval<httplib::TaskQueue>().enqueue({}));
 
-/// One thread per connection, so a waiting handler (events, the "hang" fault) blocks no others.
+/// One thread per connection, so a waiting handler (the "hang" fault) blocks no others.
 class ConnectionThreads final : public httplib::TaskQueue {
 public:
     Taken enqueue(std::function<void()> task) override

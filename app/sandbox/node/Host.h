@@ -3,7 +3,6 @@
 
 #include "app/sandbox/Authority.h"
 #include "app/sandbox/node/Consensus.h"
-#include "app/sandbox/node/EventHub.h"
 #include "app/sandbox/node/Faults.h"
 #include "app/sandbox/node/NodeRecord.h"
 #include "core/base/Clock.h"
@@ -35,7 +34,6 @@ struct Host {
     const QString id;
     const Clock& clock;
     Faults faults;
-    std::unique_ptr<EventHub> events;
     NodeRecord record;
     Consensus consensus;
     CertificatePtr publisher;

@@ -45,7 +45,6 @@ Result<void> Node::start(bool fast)
         return loaded;
     }
     m_host.record.boots += 1;
-    m_host.events = std::make_unique<EventHub>(m_host.record.boots);
     m_settledAt = m_host.startedAt + (fast ? Millis(0) : m_host.settings.scaled(vendor::kStarting));
     m_operations.comeBack(m_host.startedAt);
     m_host.save();
@@ -76,7 +75,6 @@ void Node::tick()
     m_members.promoteNewcomer(now);
     m_members.updateSpare();
     m_operations.progress(now);
-    m_views.publishChanges(now);
     if (m_host.leaveAt && now >= *m_host.leaveAt) {
         m_exitCode = m_host.record.lastEnd == QLatin1String("reboot") ? kExitReboot : kExitStopped;
     }

@@ -3,6 +3,7 @@
 
 #include "app/sandbox/node/Operations.h"
 #include "app/sandbox/node/Replication.h"
+#include "app/sandbox/node/Views.h"
 
 #include <atomic>
 #include <functional>
@@ -45,7 +46,6 @@ public:
     [[nodiscard]] Views& views() { return m_views; }
     [[nodiscard]] Operations& operations() { return m_operations; }
 
-    [[nodiscard]] EventHub& events() { return *m_host.events; }
     [[nodiscard]] const Faults& faults() const { return m_host.faults; }
     [[nodiscard]] const Settings& settings() const { return m_host.settings; }
     [[nodiscard]] const QString& id() const { return m_host.id; }
@@ -65,7 +65,7 @@ private:
     Software m_software{m_host};
     Backups m_backups{m_host};
     Views m_views{m_host, m_products, m_members, m_services};
-    Operations m_operations{m_host, m_products, m_services, m_software, m_backups, m_views};
+    Operations m_operations{m_host, m_products, m_services, m_software, m_backups};
     TimePoint m_settledAt;  ///< when the settling time after startup ends
     bool m_wasVoter = true; ///< at the last tick
     std::atomic_int m_exitCode = 0;

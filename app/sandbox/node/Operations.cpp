@@ -159,7 +159,6 @@ Result<QJsonObject> Operations::begin(const QString& kind, const QString& subjec
     onBegin(kind);
     m_products.beginProduct(m_host.record.operations.back(), request.body);
     m_host.save(); // persist before responding
-    m_views.publishChanges(m_host.clock.now());
     return m_host.record.operations.back().toJson();
 }
 

@@ -6,7 +6,6 @@
 #include "app/sandbox/node/Products.h"
 #include "app/sandbox/node/Services.h"
 #include "app/sandbox/node/Software.h"
-#include "app/sandbox/node/Views.h"
 
 namespace quorate::sandbox {
 
@@ -22,13 +21,12 @@ struct Request {
 class Operations {
 public:
     Operations(Host& host, Products& products, Services& services, Software& software,
-               Backups& backups, Views& views)
+               Backups& backups)
         : m_host(host)
         , m_products(products)
         , m_services(services)
         , m_software(software)
         , m_backups(backups)
-        , m_views(views)
     {}
 
     [[nodiscard]] std::vector<QJsonObject>
@@ -54,7 +52,6 @@ private:
     Services& m_services;
     Software& m_software;
     Backups& m_backups;
-    Views& m_views;
 };
 
 } // namespace quorate::sandbox

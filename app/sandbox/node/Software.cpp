@@ -77,7 +77,6 @@ Result<QString> Software::stage(const QString& file, const QString& uploadId,
     }
     m_host.record.packages[id] = package;
     m_host.save();
-    m_host.events->publish("package", package);
     return id;
 }
 
@@ -107,24 +106,6 @@ QJsonObject Software::describePackage(const QString& file, const QString& upload
                                    QStringLiteral("/api/v1/packages/uploads/") + uploadId));
     }
     return package;
-}
-
-Result<void> Software::removePackage(const QString& id)
-{
-    const std::lock_guard lock(m_host.mutex);
-    for (const Operation& operation : m_host.record.operations) {
-        if (operation.running() && operation.subject == id) {
-            return refuse(409, "operation-running",
-                          QStringLiteral("The package is being installed"));
-        }
-    }
-    if (m_host.record.packages.erase(id) == 0) {
-        return refuse(404, "package-unknown",
-                      QStringLiteral("Package %1 is not staged on this node").arg(id));
-    }
-    QFile::remove(m_host.folder() + QStringLiteral("/packages/") + sha256Hex(id.toUtf8()));
-    m_host.save();
-    return {};
 }
 
 Result<void> Software::admitUpgrade(const QString& packageId, const QJsonObject& body) const

@@ -17,7 +17,6 @@ public:
     /// Verifies and registers a complete upload, taking over the file. Returns the package id.
     [[nodiscard]] Result<QString> stage(const QString& file, const QString& uploadId,
                                         const QByteArray& sha256, const QByteArray& signature);
-    [[nodiscard]] Result<void> removePackage(const QString& id);
     [[nodiscard]] Result<void> admitUpgrade(const QString& packageId,
                                             const QJsonObject& body) const;
     void completeUpgrade(Operation& operation, TimePoint now);

@@ -142,33 +142,4 @@ QJsonObject Views::memberView(const NodeEntry& entry, TimePoint now) const
     return member;
 }
 
-void Views::publishChanges(TimePoint now)
-{
-    const QString current = m_host.state();
-    if (current != m_lastState) {
-        m_lastState = current;
-        m_host.events->publish("node", self());
-    }
-    if (m_host.consensus.leader() != m_lastLeader) {
-        m_lastLeader = m_host.consensus.leader();
-        m_host.events->publish("cluster", cluster());
-    }
-    for (const NodeEntry& entry : m_host.settings.nodes) {
-        const QJsonObject member = memberView(entry, now);
-        const QString memberState = member.value(QStringLiteral("state")).toString();
-        if (m_lastMembers[entry.id] != memberState) {
-            m_lastMembers[entry.id] = memberState;
-            m_host.events->publish("member", member);
-        }
-    }
-    for (const Operation& operation : m_host.record.operations) {
-        const int percent = operation.running() ? static_cast<int>(operation.progress * 100) : 101;
-        const auto known = m_lastPercent.find(operation.id);
-        if (known == m_lastPercent.end() ? operation.running() : known->second != percent) {
-            m_lastPercent[operation.id] = percent;
-            m_host.events->publish("operation", operation.toJson());
-        }
-    }
-}
-
 } // namespace quorate::sandbox

@@ -8,7 +8,7 @@
 
 namespace quorate::sandbox {
 
-/// What a node reports about itself and its cluster, in responses and events.
+/// What a node reports about itself and its cluster.
 class Views {
 public:
     Views(Host& host, Products& products, Members& members, Services& services)
@@ -20,7 +20,6 @@ public:
 
     [[nodiscard]] QJsonObject self() const;
     [[nodiscard]] QJsonObject cluster() const;
-    void publishChanges(TimePoint now);
 
 private:
     [[nodiscard]] QJsonArray conditions() const;
@@ -30,10 +29,6 @@ private:
     Products& m_products;
     Members& m_members;
     Services& m_services;
-    QString m_lastState;
-    QString m_lastLeader;
-    std::map<QString, QString> m_lastMembers;
-    std::map<QString, int> m_lastPercent;
 };
 
 } // namespace quorate::sandbox

@@ -150,14 +150,8 @@ void examineCertificate(Examiner& examiner, const PracticeCluster& cluster, cons
                      "/certificates/cluster/restore", 200);
 }
 
-void examineEventsAndSession(Examiner& examiner, const PracticeCluster& cluster, ApiClient& node)
+void examineSession(Examiner& examiner, const PracticeCluster& cluster, ApiClient& node)
 {
-    const Reply events =
-        node.send({"GET", QStringLiteral("/events"), {}, {"Last-Event-ID: 1"}, 1'500, true});
-    EXPECT_EQ(events.headers.value(QStringLiteral("content-type")),
-              QStringLiteral("text/event-stream"));
-    examiner.examine(events, "GET", "/events", 200);
-    EXPECT_TRUE(events.body.contains("event: reset"));
     const Reply session =
         node.send({"POST",
                    QStringLiteral("/session"),
@@ -167,10 +161,8 @@ void examineEventsAndSession(Examiner& examiner, const PracticeCluster& cluster,
                    10'000,
                    false});
     examiner.examine(session, "POST", "/session", 200);
-    examiner.examine(node.send({"DELETE", QStringLiteral("/session"), {}, {}, 10'000, true}),
-                     "DELETE", "/session", 204);
-    examiner.examine(node.get(QStringLiteral("/node")), "GET", "/node", 401);
-    EXPECT_EQ(node.logIn(), 200);
+    examiner.examine(node.send({"GET", QStringLiteral("/node"), {}, {}, 10'000, false}), "GET",
+                     "/node", 401);
 }
 
 } // namespace
@@ -209,8 +201,6 @@ TEST(NodeAdminContract, everyAnswerOfARealNodeIsAsDescribed)
     const QString good = staged[0].toObject().value(QStringLiteral("id")).toString();
     const QString bad = staged[1].toObject().value(QStringLiteral("id")).toString();
     examiner.examine(node.get(QStringLiteral("/packages/") + bad), "GET", "/packages/{id}", 200);
-    examiner.examine(node.act("DELETE", QStringLiteral("/packages/") + bad), "DELETE",
-                     "/packages/{id}", 204);
     accepted(examiner, node, "/updates/upgrade",
              {{QStringLiteral("packageId"), good}, {QStringLiteral("licenceAccepted"), true}});
     const QString backup =
@@ -237,7 +227,7 @@ TEST(NodeAdminContract, everyAnswerOfARealNodeIsAsDescribed)
         "GET", "/operations/{id}", 200);
     ask(examiner, node, "/operations");
     ask(examiner, node, "/node");
-    examineEventsAndSession(examiner, cluster, node);
+    examineSession(examiner, cluster, node);
     examiner.examine(node.act("POST", QStringLiteral("/node/shutdown")), "POST", "/node/shutdown",
                      202);
     EXPECT_EQ(examiner.notExamined(), QStringList());
