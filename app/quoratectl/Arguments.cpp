@@ -5,10 +5,10 @@
 #include "app/quoratectl/Help.h"
 #include "core/base/PlainFile.h"
 
+#include <QCommandLineParser>
 #include <QFileInfo>
 #include <QStandardPaths>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <map>
 
@@ -77,24 +77,21 @@ Error unknownCommand(const QStringList& words)
     }
     return usage(message, ofGroup.isEmpty() ? Text() : list);
 }
-/// CLI11 2.1 would take the next word as the value of "--name=", accept "--yes=false" as a switch,
-/// and read "-out" as "-o ut". A NUL, which no argument can contain, prevents all three.
-std::string guarded(const QString& word)
+
+/// "--json" and "-o" as QCommandLineParser names them.
+QString withoutDashes(const QString& option)
 {
-    if (word.startsWith(QLatin1String("--"))) {
-        return word.contains(u'=') ? word.toStdString() + '\0' : word.toStdString();
-    }
-    return word.startsWith(u'-') && word.size() > 2 ? '\0' + word.toStdString()
-                                                    : word.toStdString();
+    return option.mid(option.startsWith(QLatin1String("--")) ? 2 : 1);
 }
 
-QString unguarded(const std::string& word) { return QString::fromStdString(word).remove(QChar(0)); }
-
-/// The options of all commands by name, and --version, which stands alone.
-std::map<std::string, OptionSpec> allOptions()
+/// The options of all commands, and --version, which stands alone. An option may stand before its
+/// command, so it is read before the command is known.
+std::map<QString, OptionSpec> allOptions()
 {
-    std::map<std::string, OptionSpec> all{{"--version", {"--version"}}};
-    const auto add = [&all](const OptionSpec& option) { all.try_emplace(option.name, option); };
+    std::map<QString, OptionSpec> all{{QStringLiteral("version"), {"--version"}}};
+    const auto add = [&all](const OptionSpec& option) {
+        all.try_emplace(withoutDashes(QLatin1String(option.name)), option);
+    };
     std::ranges::for_each(commonOptions(), add);
     for (const CommandSpec& command : commands()) {
         std::ranges::for_each(command.options, add);
@@ -102,59 +99,52 @@ std::map<std::string, OptionSpec> allOptions()
     return all;
 }
 
-/// What is left after the known options: the command and its arguments.
-Result<QStringList> plainWords(const CLI::App& parser)
+/// Why the parser refused `words`. Its own messages name neither the dashes nor the value.
+Text optionMistake(const QStringList& words, const QStringList& unknown,
+                   const std::map<QString, OptionSpec>& options)
 {
-    QStringList plain;
-    bool optionsEnded = false;
-    for (const std::string& each : parser.remaining()) {
-        const QString word = unguarded(each);
-        if (optionsEnded || !word.startsWith(u'-') || word == QLatin1String("-")) {
-            plain.append(word);
-        } else if (word == QLatin1String("--")) {
-            optionsEnded = true;
-        } else {
-            const bool isLong = word.startsWith(QLatin1String("--"));
-            return fail(
-                usage(Text::tr("Unknown option %1").arg(isLong ? word.section(u'=', 0, 0) : word)));
+    for (const QString& word : words) {
+        if (!word.startsWith(u'-')) {
+            continue;
+        }
+        const QString option = word.section(u'=', 0, 0);
+        if (unknown.contains(withoutDashes(option))) {
+            return Text::tr("Unknown option %1").arg(option);
+        }
+        const auto known = options.find(withoutDashes(option));
+        if (option != word && known != options.end() && *known->second.value == '\0') {
+            return Text::tr("%1 takes no value").arg(option);
         }
     }
-    return plain;
+    const auto last = options.find(withoutDashes(words.last()));
+    return last == options.end()
+               ? Text::tr("Unknown option %1").arg(words.last())
+               : Text::tr("%1 needs %2").arg(words.last(), QLatin1String(last->second.value));
 }
 
-/// Fills `given` and returns the other words. The commands are not CLI11 subcommands, because those
-/// do not see options that stand before them.
+/// Fills `given` and returns the other words: the command and its arguments.
 Result<QStringList> splitOptions(const QStringList& words, platform::Given& given)
 {
-    const std::map<std::string, OptionSpec> options = allOptions();
-    CLI::App parser;
-    parser.allow_extras()->allow_windows_style_options(false)->set_help_flag();
+    const std::map<QString, OptionSpec> options = allOptions();
+    QCommandLineParser parser;
+    parser.setSingleDashWordOptionMode(QCommandLineParser::ParseAsLongOptions);
+    const QStringList clusterNames{QStringLiteral("cluster"), QStringLiteral("for")};
     for (const auto& [name, option] : options) {
-        if (name == "--for") {
-            continue; // another name of --cluster
-        }
-        const std::string names = name == "--cluster" ? "--cluster,--for" : name;
-        (*option.value == '\0' ? parser.add_flag(names) : parser.add_option(names))->take_all();
-    }
-    std::vector<std::string> reversed;
-    std::transform(words.crbegin(), words.crend(), std::back_inserter(reversed), guarded);
-    try {
-        parser.parse(std::move(reversed));
-    } catch (const CLI::ParseError&) { // the last word is an option without its value
-        const OptionSpec& last = options.at(words.last().toStdString());
-        return fail(usage(Text::tr("%1 needs %2").arg(words.last(), QLatin1String(last.value))));
-    }
-    for (const CLI::Option* option : parser.get_options()) {
-        const bool isSwitch = option->get_expected_max() == 0;
-        for (const std::string& value : option->results()) {
-            const QString name = QString::fromStdString(option->get_name());
-            if (isSwitch && value.ends_with('\0')) {
-                return fail(usage(Text::tr("%1 takes no value").arg(name)));
-            }
-            given[name].append(isSwitch ? QString() : unguarded(value));
+        if (name != clusterNames.last()) {
+            parser.addOption({name == clusterNames.first() ? clusterNames : QStringList{name},
+                              QString(), QLatin1String(option.value)});
         }
     }
-    return plainWords(parser);
+    if (!parser.parse(QStringList{QStringLiteral("quoratectl")} + words)) {
+        return fail(usage(optionMistake(words, parser.unknownOptionNames(), options)));
+    }
+    for (const auto& [name, option] : options) {
+        if (name != clusterNames.last() && parser.isSet(name)) {
+            given[QLatin1String(option.name)] =
+                *option.value == '\0' ? QStringList{QString()} : parser.values(name);
+        }
+    }
+    return parser.positionalArguments();
 }
 
 } // namespace

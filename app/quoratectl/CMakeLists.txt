@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME quoratectl
   SOURCES
+    Arguments.cpp
     Commands.cpp
     commands/BackupCommands.cpp
     commands/BoardCommands.cpp
@@ -65,10 +66,8 @@ quorate_library(NAME quoratectl
     Signals.h
     TerminalPrompter.cpp
     UndoneWork.cpp
-  ALONE Arguments.cpp # the only source that includes CLI11, which is slow to compile
   LINKS quorate::service quorate::report quorate::certificate quorate::metering_store quorate::metering_report
-    quorate::language quorate::log
-  PRIVATE_LINKS CLI11::CLI11)
+    quorate::language quorate::log)
 quorate_program(NAME quoratectl SOURCES main.cpp LINKS quorate::quoratectl)
 add_dependencies(quoratectl quorate-helper)
 target_compile_definitions(quoratectl PRIVATE QUORATE_VERSION="${PROJECT_VERSION}")

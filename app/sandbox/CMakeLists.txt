@@ -47,6 +47,4 @@ quorate_program(NAME quorate-sandbox
     node/Software.cpp
     node/Uploads.cpp
     node/Views.cpp
-  LINKS quorate::sandbox OpenSSL::SSL OpenSSL::Crypto Threads::Threads httplib::httplib Qt6::Network CLI11::CLI11)
-# The only source that includes CLI11, which is slow to compile.
-set_source_files_properties(cli/Options.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  LINKS quorate::sandbox OpenSSL::SSL OpenSSL::Crypto Threads::Threads httplib::httplib Qt6::Network)

@@ -36,7 +36,7 @@ function(quorate_install_package name programs)
     install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${program}.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 ${component})
   endforeach()
   # Debian's copyright files of what the programs contain
-  foreach(part IN ITEMS fonts-dejavu-core libcli11-dev libprotozero-dev libqt6keychain1 qt6-translations-l10n)
+  foreach(part IN ITEMS fonts-dejavu-core libprotozero-dev libqt6keychain1 qt6-translations-l10n)
     install(FILES /usr/share/doc/${part}/copyright DESTINATION ${share}/doc/${name}/third-party RENAME ${part} OPTIONAL ${component})
   endforeach()
 endfunction()

@@ -70,7 +70,6 @@ build_expat() {
 build_yaml-cpp() { with_cmake -DYAML_CPP_BUILD_{TESTS,TOOLS,CONTRIB}=OFF; }
 build_fmtlib() { with_cmake -DFMT_{DOC,TEST}=OFF; }
 build_spdlog() { with_cmake -DSPDLOG_FMT_EXTERNAL=ON -DSPDLOG_BUILD_EXAMPLE=OFF; }
-build_cli11() { with_cmake -DCLI11_BUILD_{TESTS,EXAMPLES,DOCS}=OFF; }
 # With MinGW it would reject certificates for IP addresses, because old versions lacked inet_pton.
 build_cpp-httplib() { sed 's/^#ifndef __MINGW32__$/#if 1/' httplib.h >"$prefix/include/httplib.h"; }
 build_libharu() {
@@ -125,7 +124,7 @@ build_qtkeychain() {
 mkdir -p "$prefix"/{include,lib} "$cache"/{done,logs}
 # These are only headers, and the same for every system.
 (cd /usr && cp -r --parents include/{protozero,tl} share/cmake/tl-expected "$prefix")
-for source in zlib sqlite3 openssl postgresql-15 nghttp2 curl libarchive expat yaml-cpp fmtlib spdlog cli11 cpp-httplib \
+for source in zlib sqlite3 openssl postgresql-15 nghttp2 curl libarchive expat yaml-cpp fmtlib spdlog cpp-httplib \
   libharu libonig jq googletest qt6-base qt6-svg/trixie qtcharts-opensource-src qtkeychain/trixie; do
   package=${source%/*}
   recipe=$(declare -f "build_$package")

@@ -1,31 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/sandbox/cli/Options.h"
 
-#include <CLI/CLI.hpp>
-#include <algorithm>
+#include <QCommandLineParser>
 
 namespace quorate::sandbox {
 
 namespace {
 constexpr qint64 kSizeMax = 64LL * 1024 * 1024 * 1024;
 
-/// CLI11 2.1 would take the next word as the value of "--name=", and read "-out" as "-o ut". A NUL,
-/// which no argument can contain, prevents both, and marks the "=" of "-o=FILE".
-std::string guarded(const QString& argument)
+/// "--dir" and "-o" as QCommandLineParser names them.
+QString withoutDashes(const std::string& option)
 {
-    std::string word = argument.toStdString();
-    if (word.starts_with("--") && word.ends_with('=')) {
-        word.push_back('\0');
-    } else if (word.size() > 2 && word[0] == '-' && word[1] != '-') {
-        word.insert(word[2] == '=' ? 2 : 0, 1, '\0');
-    }
-    return word;
-}
-
-QString unguarded(const std::string& word)
-{
-    const bool isJoined = word.starts_with(std::string{'\0', '='});
-    return QString::fromStdString(word).mid(isJoined ? 2 : 0).remove(QChar(0));
+    return QString::fromStdString(option.substr(option.find_first_not_of('-')));
 }
 
 } // namespace
@@ -40,35 +26,27 @@ Result<Options> Options::parse(const QStringList& arguments,
                                const std::vector<std::string>& withValue,
                                const std::vector<std::string>& flags)
 {
-    CLI::App parser;
-    parser.allow_extras()->allow_windows_style_options(false)->set_help_flag();
+    QCommandLineParser parser;
+    parser.setSingleDashWordOptionMode(QCommandLineParser::ParseAsLongOptions);
     for (const std::string& name : withValue) {
-        parser.add_option(name)->take_all();
+        parser.addOption({withoutDashes(name), QString(), QStringLiteral("VALUE")});
     }
     for (const std::string& name : flags) {
-        parser.add_flag(name);
+        parser.addOption(QCommandLineOption(withoutDashes(name)));
     }
-    std::vector<std::string> reversed;
-    std::transform(arguments.crbegin(), arguments.crend(), std::back_inserter(reversed), guarded);
-    try {
-        parser.parse(std::move(reversed));
-    } catch (const CLI::ParseError&) { // the last word is an option without its value
-        return usage(QStringLiteral("%1 needs a value").arg(arguments.last()));
+    if (!parser.parse(QStringList{QStringLiteral("quorate-sandbox")} + arguments)) {
+        return usage(parser.errorText());
     }
     Options options;
-    for (const CLI::Option* option : parser.parse_order()) {
-        options.m_values[QString::fromStdString(option->get_name())] =
-            unguarded(option->results().back());
+    options.m_words = parser.positionalArguments();
+    for (const std::string& name : withValue) {
+        if (parser.isSet(withoutDashes(name))) {
+            options.m_values[QString::fromStdString(name)] = parser.value(withoutDashes(name));
+        }
     }
-    bool optionsEnded = false;
-    for (const std::string& each : parser.remaining()) {
-        const QString word = unguarded(each);
-        if (optionsEnded || !word.startsWith(u'-') || word == QLatin1String("-")) {
-            options.m_words.append(word);
-        } else if (word == QLatin1String("--")) {
-            optionsEnded = true;
-        } else {
-            return usage(QStringLiteral("unknown option %1").arg(word.section(u'=', 0, 0)));
+    for (const std::string& name : flags) {
+        if (parser.isSet(withoutDashes(name))) {
+            options.m_values[QString::fromStdString(name)] = QString();
         }
     }
     return options;

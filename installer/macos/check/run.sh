@@ -7,7 +7,7 @@ set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
 readonly here cache=${XDG_CACHE_HOME:-$HOME/.cache}/quorate-macos
 readonly header_packages=(
-  libarchive-dev libcli11-dev libcpp-httplib-dev libcurl4-openssl-dev libexpat1-dev libexpected-dev libfmt-dev libhpdf-dev libjq-dev
+  libarchive-dev libcpp-httplib-dev libcurl4-openssl-dev libexpat1-dev libexpected-dev libfmt-dev libhpdf-dev libjq-dev
   libprotozero-dev libspdlog-dev libssl-dev libyaml-cpp-dev qtkeychain-qt6-dev zlib1g-dev
 )
 # shellcheck source=tests/lab/lib/host-image.sh

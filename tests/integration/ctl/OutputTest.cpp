@@ -163,8 +163,8 @@ TEST(SandboxCommandLine, takesJoinedAndEmptyValuesAndNamesMistakes)
     const test::TempDir folder;
     EXPECT_THAT(said(text("activation --title= --product=a --version 1.0.0 -o=") + folder.path()),
                 testing::StartsWith(folder.path().toStdString()));
-    EXPECT_THAT(said(text("activation -out")), testing::HasSubstr("unknown option -out"));
-    EXPECT_THAT(said(text("down --dir")), testing::HasSubstr("--dir needs a value"));
+    EXPECT_THAT(said(text("activation -out")), testing::HasSubstr("Unknown option 'out'"));
+    EXPECT_THAT(said(text("down --dir")), testing::HasSubstr("Missing value after '--dir'"));
     EXPECT_THAT(said(text("fault -- --off")), testing::HasSubstr("--dir is needed"));
 }
 

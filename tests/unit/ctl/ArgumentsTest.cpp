@@ -64,6 +64,10 @@ TEST(CommandLine, AMistakeIsNamed)
     for (const auto& [line, refusal] : std::map<std::string, const char*>{
              {"status --wach=1", "Unknown option --wach"},
              {"cert request -out a.csr", "Unknown option -out"},
+             {"status -5", "Unknown option -5"},
+             {"status --=", "Unknown option --"},
+             {"status ---json", "Unknown option ---json"},
+             {"plan -o", "-o needs FILE"},
              {"node drain a --yes=false", "--yes takes no value"},
              {"node drain a --yes=", "--yes takes no value"},
              {"node drain a --grace", "--grace needs SECONDS"},
