@@ -12,6 +12,7 @@ quorate_library(NAME base
     PackedJson.cpp
     PlainFile.cpp
     Retry.cpp
+    RunProgram.cpp
     Secret.cpp
     SecretText.cpp
     Text.cpp

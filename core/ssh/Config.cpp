@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ssh/Config.h"
 
+#include "core/base/RunProgram.h"
 #include "core/ssh/Diagnosis.h"
 #include "core/ssh/Program.h"
 
 #include <QDir>
-#include <QProcess>
 #include <QRegularExpression>
-#include <QTimer>
 
 namespace quorate::ssh {
 namespace {
@@ -63,32 +62,16 @@ std::optional<Jump> jumpOfCommand(const QString& command)
 
 Async<QString> querySsh(const QString& host, const QStringList& arguments, QObject* owner)
 {
-    auto* process = new QProcess(owner);
-    const Resolver<QString> out;
-    const auto finish = [process, out, host](bool hasSucceeded) {
-        process->deleteLater();
-        if (hasSucceeded) {
-            const QByteArray output = process->readAllStandardOutput();
-            out.resolve(
-                QString::fromUtf8(output.isEmpty() ? process->readAllStandardError() : output));
-        } else if (process->error() == QProcess::FailedToStart) {
-            out.resolve(fail(programNotStarted()));
-        } else {
-            out.resolve(
-                fail(diagnose(host, QString::fromUtf8(process->readAllStandardError()), false)));
+    const ProgramCall call{.program = program(), .arguments = arguments, .timeout = kQueryTimeout};
+    return andThen(runProgram(call, owner), [host](const ProgramEnd& end) -> Result<QString> {
+        if (end.how == ProgramEnd::How::NotStarted) {
+            return fail(programNotStarted());
         }
-    };
-    QObject::connect(process, &QProcess::finished, owner,
-                     [finish](int status) { finish(status == 0); });
-    QObject::connect(process, &QProcess::errorOccurred, owner, [finish] { finish(false); });
-    QObject::connect(owner, &QObject::destroyed, process, [process] {
-        process->disconnect();
-        process->kill();
-        process->waitForFinished();
+        if (!end.hasSucceeded()) {
+            return fail(diagnose(host, QString::fromUtf8(end.errors), false));
+        }
+        return QString::fromUtf8(end.output->isEmpty() ? end.errors : end.output->reveal());
     });
-    QTimer::singleShot(kQueryTimeout, process, &QProcess::kill);
-    process->start(program(), arguments);
-    return out.future();
 }
 
 QString optionIn(const QString& options, const char* name)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/Practice.h"
 
-#include "core/base/Async.h"
+#include "core/base/RunProgram.h"
 #include "core/procedure/Paths.h"
 #include "core/service/alert/IncidentStates.h"
 #include "core/service/alert/Timeline.h"
@@ -11,13 +11,13 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
-#include <QProcess>
 #include <QStandardPaths>
 
 namespace quorate::ui {
 namespace {
 
-constexpr qsizetype kPracticeErrorMax = 400; ///< characters of the program's error output
+constexpr qsizetype kPracticeErrorMax = 400;    ///< characters of the program's error output
+constexpr Millis kPracticeLimit = Seconds(120); ///< above the 45 s that "up" waits for its nodes
 
 QString practiceProgram()
 {
@@ -43,6 +43,15 @@ Result<QString> nextPracticeVersion(const service::ClusterService& cluster)
     return Version{.major = oldest.major, .minor = oldest.minor + 1}.toString();
 }
 
+Text practiceProblem(const ProgramEnd& end)
+{
+    if (end.how == ProgramEnd::How::TimedOut) {
+        return Text::tr("it timed out after %1").arg(toDurationText(kPracticeLimit));
+    }
+    const QString said = QString::fromLocal8Bit(end.errors).trimmed().left(kPracticeErrorMax);
+    return said.isEmpty() ? Text::tr("it crashed") : said;
+}
+
 } // namespace
 
 bool hasPracticeProgram() { return !practiceProgram().isEmpty(); }
@@ -57,28 +66,18 @@ QString practiceFolderOf(const service::ClusterService& cluster)
 
 Async<QString> runPractice(const QString& folder, const QStringList& arguments, QObject* context)
 {
-    const Resolver<QString> out;
-    auto* process = new QProcess(context);
-    const auto failWith = [out, folder](const QString& reason) {
-        out.resolve(fail(ErrorKind::Precondition, QStringLiteral("practice-not-started"),
-                         Text::tr("The practice cluster reported an error: %1")
-                             .arg(reason.trimmed().left(kPracticeErrorMax)),
-                         Text::tr("Its logs are in %1").arg(QDir::toNativeSeparators(folder))));
-    };
-    QObject::connect(process, &QProcess::errorOccurred, process, [process, failWith] {
-        failWith(process->errorString());
-        process->deleteLater();
-    });
-    QObject::connect(process, &QProcess::finished, process, [process, out, failWith](int code) {
-        if (code == 0) {
-            out.resolve(QString::fromLocal8Bit(process->readAllStandardOutput()).trimmed());
-        } else {
-            failWith(QString::fromLocal8Bit(process->readAllStandardError()));
+    const ProgramCall call{.program = practiceProgram(),
+                           .arguments = arguments + QStringList{QStringLiteral("--dir"), folder},
+                           .timeout = kPracticeLimit};
+    return andThen(runProgram(call, context), [folder](const ProgramEnd& end) -> Result<QString> {
+        if (!end.hasSucceeded()) {
+            return fail(
+                ErrorKind::Precondition, QStringLiteral("practice-not-started"),
+                Text::tr("The practice cluster reported an error: %1").arg(practiceProblem(end)),
+                Text::tr("Its logs are in %1").arg(QDir::toNativeSeparators(folder)));
         }
-        process->deleteLater();
+        return QString::fromLocal8Bit(end.output->reveal()).trimmed();
     });
-    process->start(practiceProgram(), arguments + QStringList{QStringLiteral("--dir"), folder});
-    return out.future();
 }
 
 Async<QString> makePracticePackage(const service::ClusterService& cluster, QObject* context)

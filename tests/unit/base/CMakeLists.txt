@@ -6,6 +6,7 @@ quorate_test(NAME base_unit IN foundation_tests LABEL unit
     JsonTest.cpp
     OutsideTest.cpp
     RetryTest.cpp
+    RunProgramTest.cpp
     SleepTest.cpp
     ValuesTest.cpp
   LINKS quorate::base)
