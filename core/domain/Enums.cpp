@@ -1,71 +1,45 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/domain/Enums.h"
 
-#include <QRegularExpression>
+#include "core/base/EnumNames.h"
 
-#include <array>
-#include <utility>
+#include <QRegularExpression>
 
 namespace quorate {
 namespace {
 
-template <typename Enum, std::size_t N>
-using Names = std::array<std::pair<Enum, const char*>, N>;
-
-constexpr Names<NodeState, 10> kNodeStates{{{NodeState::Ready, "ready"},
-                                            {NodeState::Draining, "draining"},
-                                            {NodeState::Drained, "drained"},
-                                            {NodeState::Updating, "updating"},
-                                            {NodeState::Restarting, "restarting"},
-                                            {NodeState::Starting, "starting"},
-                                            {NodeState::Joining, "joining"},
-                                            {NodeState::NotReady, "not-ready"},
-                                            {NodeState::Stopped, "stopped"},
-                                            {NodeState::Unrecognised, "unrecognised"}}};
-constexpr Names<PeerState, 7> kPeerStates{{{PeerState::Ready, "ready"},
-                                           {PeerState::Busy, "busy"},
-                                           {PeerState::Grace, "grace"},
-                                           {PeerState::Down, "down"},
-                                           {PeerState::Joining, "joining"},
-                                           {PeerState::Leaving, "leaving"},
-                                           {PeerState::Unknown, "unknown"}}};
-constexpr Names<Environment, 5> kEnvironments{{{Environment::Production, "production"},
-                                               {Environment::Staging, "staging"},
-                                               {Environment::Test, "test"},
-                                               {Environment::Practice, "practice"},
-                                               {Environment::Untagged, "untagged"}}};
-constexpr Names<Severity, 3> kSeverities{
+constexpr EnumNames<NodeState, 10> kNodeStates{{{NodeState::Ready, "ready"},
+                                                {NodeState::Draining, "draining"},
+                                                {NodeState::Drained, "drained"},
+                                                {NodeState::Updating, "updating"},
+                                                {NodeState::Restarting, "restarting"},
+                                                {NodeState::Starting, "starting"},
+                                                {NodeState::Joining, "joining"},
+                                                {NodeState::NotReady, "not-ready"},
+                                                {NodeState::Stopped, "stopped"},
+                                                {NodeState::Unrecognised, "unrecognised"}}};
+constexpr EnumNames<PeerState, 7> kPeerStates{{{PeerState::Ready, "ready"},
+                                               {PeerState::Busy, "busy"},
+                                               {PeerState::Grace, "grace"},
+                                               {PeerState::Down, "down"},
+                                               {PeerState::Joining, "joining"},
+                                               {PeerState::Leaving, "leaving"},
+                                               {PeerState::Unknown, "unknown"}}};
+constexpr EnumNames<Environment, 5> kEnvironments{{{Environment::Production, "production"},
+                                                   {Environment::Staging, "staging"},
+                                                   {Environment::Test, "test"},
+                                                   {Environment::Practice, "practice"},
+                                                   {Environment::Untagged, "untagged"}}};
+constexpr EnumNames<Severity, 3> kSeverities{
     {{Severity::Info, "info"}, {Severity::Warning, "warning"}, {Severity::Error, "error"}}};
-
-template <typename Enum, std::size_t N>
-QString nameOf(const Names<Enum, N>& names, Enum value)
-{
-    for (const auto& [key, name] : names) {
-        if (key == value) {
-            return QString::fromLatin1(name);
-        }
-    }
-    return {};
-}
-
-template <typename Enum, std::size_t N>
-std::optional<Enum> valueOf(const Names<Enum, N>& names, const QString& text)
-{
-    for (const auto& [key, name] : names) {
-        if (text == QLatin1String(name)) {
-            return key;
-        }
-    }
-    return std::nullopt;
-}
 
 } // namespace
 
 QString toString(const SystemKind& value) { return value.id; }
-QString toString(NodeState value) { return nameOf(kNodeStates, value); }
-QString toString(PeerState value) { return nameOf(kPeerStates, value); }
-QString toString(Environment value) { return nameOf(kEnvironments, value); }
-QString toString(Severity value) { return nameOf(kSeverities, value); }
+QString toString(NodeState value) { return enumName(kNodeStates, value); }
+QString toString(PeerState value) { return enumName(kPeerStates, value); }
+QString toString(Environment value) { return enumName(kEnvironments, value); }
+QString toString(Severity value) { return enumName(kSeverities, value); }
 std::optional<SystemKind> systemKindFrom(const QString& text)
 {
     const SystemKind named{text};
@@ -82,7 +56,7 @@ std::optional<SystemKind> anySystemFrom(const QString& text)
 }
 NodeState nodeStateFrom(const QString& text)
 {
-    return valueOf(kNodeStates, text).value_or(NodeState::Unrecognised);
+    return enumFrom(kNodeStates, text).value_or(NodeState::Unrecognised);
 }
 PeerState peerStateFrom(const QString& text)
 {
@@ -94,13 +68,13 @@ PeerState peerStateFrom(const QString& text)
         || own == NodeState::Stopped) {
         return PeerState::Busy;
     }
-    return valueOf(kPeerStates, text).value_or(PeerState::Unknown);
+    return enumFrom(kPeerStates, text).value_or(PeerState::Unknown);
 }
 std::optional<Environment> environmentFrom(const QString& text)
 {
-    return valueOf(kEnvironments, text.trimmed().toLower());
+    return enumFrom(kEnvironments, text.trimmed().toLower());
 }
-std::optional<Severity> severityFrom(const QString& text) { return valueOf(kSeverities, text); }
+std::optional<Severity> severityFrom(const QString& text) { return enumFrom(kSeverities, text); }
 
 Text displayName(const SystemKind& value)
 {
@@ -157,10 +131,10 @@ Text displayName(Severity value)
 Text displayState(const Text& stateText)
 {
     const QString word = stateText.english();
-    if (const auto own = valueOf(kNodeStates, word)) {
+    if (const auto own = enumFrom(kNodeStates, word)) {
         return displayName(*own);
     }
-    const auto peer = valueOf(kPeerStates, word);
+    const auto peer = enumFrom(kPeerStates, word);
     return peer ? displayName(*peer) : stateText;
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/Words.h"
 
+#include "core/base/EnumNames.h"
+
 #include <array>
 
 namespace quorate::procedure {
@@ -38,25 +40,9 @@ QStringList actNames(bool alsoOfCluster)
 
 } // namespace
 
-QString toString(When value)
-{
-    for (const auto& [when, name] : kWhens) {
-        if (when == value) {
-            return QString::fromLatin1(name);
-        }
-    }
-    return {};
-}
+QString toString(When value) { return enumName(kWhens, value); }
 
-std::optional<When> whenFrom(const QString& text)
-{
-    for (const auto& [when, name] : kWhens) {
-        if (text == QLatin1String(name)) {
-            return when;
-        }
-    }
-    return std::nullopt;
-}
+std::optional<When> whenFrom(const QString& text) { return enumFrom(kWhens, text); }
 
 const QStringList& whenWords()
 {
@@ -72,20 +58,14 @@ const QStringList& whenWords()
 
 QString stepWord(StepKind kind, const std::optional<Act>& act)
 {
-    for (const auto& [key, name] : kKinds) {
-        if (key == kind) {
-            return QString::fromLatin1(name);
-        }
-    }
-    return act ? actName(*act) : QString();
+    const QString name = enumName(kKinds, kind);
+    return name.isEmpty() && act ? actName(*act) : name;
 }
 
 std::optional<StepKind> stepKindFrom(const QString& word)
 {
-    for (const auto& [kind, name] : kKinds) {
-        if (word == QLatin1String(name)) {
-            return kind;
-        }
+    if (const auto kind = enumFrom(kKinds, word)) {
+        return kind;
     }
     return stepWords().contains(word) ? std::optional(StepKind::Act) : std::nullopt;
 }

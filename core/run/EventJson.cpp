@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/EnumNames.h"
 #include "core/base/Json.h"
 #include "core/base/Overloaded.h"
 #include "core/run/Events.h"
@@ -32,25 +33,11 @@ constexpr std::array<std::pair<OperationStatus::State, const char*>, 3> kOperati
      {OperationStatus::State::Succeeded, "succeeded"},
      {OperationStatus::State::Failed, "failed"}}};
 
-template <typename Table, typename Enum>
-QString nameIn(const Table& table, Enum value)
-{
-    for (const auto& [key, name] : table) {
-        if (key == value) {
-            return QString::fromLatin1(name);
-        }
-    }
-    return {};
-}
-
 template <typename Table>
 auto valueIn(const Table& table, JsonReader& in, const char* field)
 {
-    const QString text = in.string(field);
-    for (const auto& [key, name] : table) {
-        if (text == QLatin1String(name)) {
-            return key;
-        }
+    if (const auto value = enumFrom(table, in.string(field))) {
+        return *value;
     }
     in.reject(field, Text::tr("a known value"));
     return table.front().first;
@@ -69,7 +56,7 @@ constexpr QStringView kIncompleteIn04b68de4 = u"so this output may be incomplete
 QJsonObject statusJson(const OperationStatus& status)
 {
     QJsonObject object{{QStringLiteral("operation"), status.id.value},
-                       {QStringLiteral("state"), nameIn(kOperationStates, status.state)},
+                       {QStringLiteral("state"), enumName(kOperationStates, status.state)},
                        {QStringLiteral("progress"), status.progress}};
     putText(object, "message", status.message);
     if (!status.heldUpBy.isEmpty()) {
@@ -92,7 +79,7 @@ QJsonObject inspectionJson(const procedure::Inspection& inspection)
         QJsonObject check{{QStringLiteral("id"), result.id},
                           {QStringLiteral("code"), result.code},
                           {QStringLiteral("severity"), toString(result.severity)},
-                          {QStringLiteral("outcome"), nameIn(kCheckOutcomes, result.outcome)}};
+                          {QStringLiteral("outcome"), enumName(kCheckOutcomes, result.outcome)}};
         if (result.node) {
             check[QStringLiteral("node")] = result.node->value;
         }
@@ -305,7 +292,7 @@ QJsonObject bodyJson(const EventBody& body)
             [](const event::Followed& e) { return answerJson(e.serial, e.answer, statusJson); },
             [](const event::Probed& e) {
                 return answerJson(e.serial, e.answer, [](ProbeOutcome outcome) {
-                    return QJsonObject{{QStringLiteral("outcome"), nameIn(kOutcomes, outcome)}};
+                    return QJsonObject{{QStringLiteral("outcome"), enumName(kOutcomes, outcome)}};
                 });
             },
             [](const event::LeaseAnswered& e) {
@@ -479,7 +466,7 @@ EventBody bodyFrom(const QString& name, JsonReader& in)
 
 } // namespace
 
-QString outcomeName(procedure::CheckOutcome outcome) { return nameIn(kCheckOutcomes, outcome); }
+QString outcomeName(procedure::CheckOutcome outcome) { return enumName(kCheckOutcomes, outcome); }
 
 QString eventName(const RunEvent& value)
 {

@@ -145,12 +145,10 @@ Result<void> Database::write(const QString& statement, const QVariantList& value
 Result<QString> Database::setting(const QString& key, const QString& fallback)
 {
     QSqlDatabase connection = database();
-    auto query = detail::execute(connection,
-                                 QStringLiteral("SELECT value FROM settings WHERE key = ?"), {key});
-    if (!query) {
-        return fail(std::move(query).error());
-    }
-    return query->next() ? query->value(0).toString() : fallback;
+    return detail::firstValue<QString>(
+        detail::execute(connection, QStringLiteral("SELECT value FROM settings WHERE key = ?"),
+                        {key}),
+        fallback);
 }
 
 Result<void> Database::setSetting(const QString& key, const QString& value)

@@ -127,11 +127,7 @@ const std::vector<QStringList>& migrations()
 
 Result<int> number(QSqlDatabase& database, const QString& statement)
 {
-    auto query = execute(database, statement);
-    if (!query) {
-        return fail(std::move(query).error());
-    }
-    return query->next() ? query->value(0).toInt() : 0;
+    return firstValue<int>(execute(database, statement));
 }
 
 Result<void> applyStep(QSqlDatabase& database, int schema)

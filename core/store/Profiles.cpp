@@ -172,13 +172,9 @@ Result<void> Profiles::setLeaseNamespace(const ClusterId& id, const QString& nam
 Result<QString> Profiles::leaseNamespace(const ClusterId& id)
 {
     QSqlDatabase connection = m_file.database();
-    auto query = detail::execute(
+    return detail::firstValue<QString>(detail::execute(
         connection, QStringLiteral("SELECT lease_namespace FROM profiles WHERE id = ?"),
-        {id.value});
-    if (!query) {
-        return fail(std::move(query).error());
-    }
-    return query->next() ? query->value(0).toString() : QString();
+        {id.value}));
 }
 
 Result<void> Profiles::setEnvironment(const ClusterId& id, Environment environment)

@@ -259,13 +259,9 @@ Result<qint64> Runs::addRunCommand(const RunId& run, const QString& command, con
 Result<qint64> Runs::lastRunCommand(const RunId& run)
 {
     QSqlDatabase connection = m_file.database();
-    auto query = detail::execute(
+    return detail::firstValue<qint64>(detail::execute(
         connection, QStringLiteral("SELECT ifnull(max(number), 0) FROM run_commands WHERE run = ?"),
-        {run.value});
-    if (!query) {
-        return fail(std::move(query).error());
-    }
-    return query->next() ? query->value(0).toLongLong() : 0;
+        {run.value}));
 }
 
 Result<bool> Runs::removeRunCommand(qint64 number)

@@ -24,6 +24,16 @@ Error sqlError(const QSqlDatabase& database, const QSqlError& error, const QStri
 [[nodiscard]] Result<QSqlQuery> execute(QSqlDatabase& database, const QString& statement,
                                         const QVariantList& values = {});
 
+/// The first column of the first row, or `fallback` if there is no row.
+template <typename T>
+[[nodiscard]] Result<T> firstValue(Result<QSqlQuery> query, const T& fallback = {})
+{
+    if (!query) {
+        return fail(std::move(query).error());
+    }
+    return query->next() ? query->value(0).value<T>() : fallback;
+}
+
 /// Runs `work` in one write transaction; rolls back when it fails. The write lock is taken at once
 /// (BEGIN IMMEDIATE), so that what `work` reads cannot change under it.
 [[nodiscard]] Result<void> inTransaction(QSqlDatabase& database,

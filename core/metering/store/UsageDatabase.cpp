@@ -142,11 +142,7 @@ Result<void> UsageDatabase::run(const QString& statement, const QVariantList& va
 
 Result<qint64> UsageDatabase::number(const QString& statement, const QVariantList& values)
 {
-    auto query = this->query(statement, values);
-    if (!query) {
-        return fail(std::move(query).error());
-    }
-    return query->next() ? query->value(0).toLongLong() : 0;
+    return detail::firstValue<qint64>(query(statement, values));
 }
 
 Result<void> UsageDatabase::setFact(const QString& name, qint64 value)

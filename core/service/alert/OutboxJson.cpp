@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/OutboxJson.h"
 
+#include "core/base/EnumNames.h"
 #include "core/service/alert/AlertCommand.h"
 
 #include <QCryptographicHash>
@@ -15,19 +16,15 @@ namespace {
 
 template <typename Enum, std::size_t Count>
 struct StoredNames {
-    std::array<std::pair<Enum, const char*>, Count> names; ///< the first is the default
+    EnumNames<Enum, Count> names; ///< the first is the default
 
     [[nodiscard]] QString of(Enum value) const
     {
-        const auto found = std::ranges::find(names, value, &std::pair<Enum, const char*>::first);
-        return QLatin1String(found == names.end() ? names.front().second : found->second);
+        return enumName(names, value, names.front().second);
     }
     [[nodiscard]] Enum from(const QJsonValue& stored) const
     {
-        const QString name = stored.toString();
-        const auto found = std::ranges::find_if(
-            names, [&name](const auto& each) { return name == QLatin1String(each.second); });
-        return found == names.end() ? names.front().first : found->first;
+        return enumFrom(names, stored.toString()).value_or(names.front().first);
     }
 };
 
