@@ -14,25 +14,6 @@ namespace {
 
 constexpr int kDetailMax = 1000; // characters of server text in an error: a few lines
 
-ErrorKind kindForStatus(int status)
-{
-    switch (status) {
-    case 401: return ErrorKind::Unauthorized;
-    case 403: return ErrorKind::Forbidden;
-    case 404:
-    case 410: return ErrorKind::NotFound;
-    case 409:
-    case 412:
-    case 423: return ErrorKind::Conflict;
-    case 429: return ErrorKind::Server;
-    default: break;
-    }
-    if (status >= 500) {
-        return ErrorKind::Server;
-    }
-    return status >= 400 ? ErrorKind::Validation : ErrorKind::Protocol;
-}
-
 bool isWorthRepeating(int status)
 {
     return status == 423 || status == 429 || status == 502 || status == 503 || status == 504;
@@ -124,6 +105,25 @@ Error stoodStillError()
                             Text::tr("Try again"));
     error.retryable = true;
     return error;
+}
+
+ErrorKind kindForStatus(int status)
+{
+    switch (status) {
+    case 401: return ErrorKind::Unauthorized;
+    case 403: return ErrorKind::Forbidden;
+    case 404:
+    case 410: return ErrorKind::NotFound;
+    case 409:
+    case 412:
+    case 423: return ErrorKind::Conflict;
+    case 429: return ErrorKind::Server;
+    default: break;
+    }
+    if (status >= 500) {
+        return ErrorKind::Server;
+    }
+    return status >= 400 ? ErrorKind::Validation : ErrorKind::Protocol;
 }
 
 Error errorForStatus(const HttpResponse& response)

@@ -79,6 +79,7 @@ struct HttpResponse {
 Error stoodStillError();
 /// scheme://host:port/path: the part of a URL that errors may show.
 QString endpointOf(const QUrl& url);
+[[nodiscard]] ErrorKind kindForStatus(int status); ///< 300 or above
 /// The Error for a status of 300 or above. Uses code, title and detail from a problem+json body.
 Error errorForStatus(const HttpResponse& response);
 /// The body as one JSON object; the endpoint and request id go into the error.

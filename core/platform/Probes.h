@@ -6,6 +6,17 @@
 
 namespace quorate::platform {
 
+/// The outcome of an operation that was found by its key.
+[[nodiscard]] inline ProbeOutcome outcomeOf(OperationStatus::State state)
+{
+    switch (state) {
+    case OperationStatus::State::Running: return ProbeOutcome::Running;
+    case OperationStatus::State::Succeeded: return ProbeOutcome::Done;
+    case OperationStatus::State::Failed: return ProbeOutcome::Failed;
+    }
+    return ProbeOutcome::Unknown;
+}
+
 /// Turns a failed probe into the outcome `Unknown`. Errors that a person must fix first
 /// (certificate, credentials, permissions, a bug) remain errors.
 [[nodiscard]] inline Result<ProbeOutcome> softened(Result<ProbeOutcome> outcome)

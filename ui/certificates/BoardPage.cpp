@@ -17,13 +17,13 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/HeadlineBar.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/common/widget/PlainLabel.h"
 
 #include <QMenu>
 #include <QRegularExpression>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 namespace {
@@ -58,9 +58,7 @@ BoardPage::BoardPage(const UiContext& context, QWidget* parent)
     , m_context(context)
     , m_certificates(*context.certificates)
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(context.theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(this, context.theme.px(12));
     m_headline = new HeadlineBar(context.theme, "boardHeadline", this);
     column->addWidget(m_headline);
     m_empty = new EmptyState(context.theme, this);
@@ -90,9 +88,7 @@ BoardPage::BoardPage(const UiContext& context, QWidget* parent)
 QWidget* BoardPage::makeList()
 {
     auto* owner = new QWidget(this);
-    m_list = new QVBoxLayout(owner);
-    m_list->setContentsMargins(0, 0, 0, 0);
-    m_list->setSpacing(m_context.theme.px(8));
+    m_list = flushLayout<QVBoxLayout>(owner, m_context.theme.px(8));
     m_filter = new FilterBar(m_context.theme, owner);
     m_filter->setPlaceholder(tr("Filter certificates"));
     auto* card = new Card(m_context.theme, {}, owner, Card::Padding::Flush);

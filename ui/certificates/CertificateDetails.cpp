@@ -6,8 +6,7 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
-
-#include <QVBoxLayout>
+#include "ui/common/widget/Layouts.h"
 
 #include <algorithm>
 
@@ -123,8 +122,7 @@ CertificateDetails::CertificateDetails(const UiContext& context, QWidget* parent
 {
     const Theme& theme = context.theme;
     auto* card = new Card(theme, {}, this);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(this);
     column->addWidget(card);
     column->addStretch(1);
     m_name = new TextLabel(theme, TextStyle::SentenceStrong, {}, card);

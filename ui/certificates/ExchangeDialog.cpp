@@ -19,6 +19,7 @@
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/PageScroll.h"
 
 #include <QCheckBox>
@@ -31,7 +32,6 @@
 #include <QMimeData>
 #include <QPushButton>
 #include <QTimer>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -92,9 +92,7 @@ QWidget* ExchangeDialog::makeBody()
 {
     const Theme& theme = m_context.theme;
     auto* body = new QWidget(this);
-    auto* column = new QVBoxLayout(body);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(body, theme.px(12));
     m_banner = new ProblemCard(theme, "importVerdict", body);
     column->addWidget(m_banner);
     for (const certificate::RolloutChoice& choice : certificate::rolloutChoices()) {

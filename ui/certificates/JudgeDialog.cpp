@@ -6,6 +6,7 @@
 #include "ui/certificates/Intake.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
@@ -18,7 +19,6 @@
 #include <QLineEdit>
 #include <QMimeData>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 namespace {
@@ -48,9 +48,7 @@ JudgeDialog::JudgeDialog(const UiContext& context, QWidget* parent)
     const Theme& theme = context.theme;
     setMinimumWidth(theme.px(kJudgeWidth));
     auto* page = new QWidget(this);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(page, theme.px(12));
     auto* intro = new TextLabel(
         theme, TextStyle::Body,
         tr("Check whether clients would trust a server certificate. Choose or drop its files, or "

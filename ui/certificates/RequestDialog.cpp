@@ -3,6 +3,7 @@
 
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
 
@@ -13,7 +14,6 @@
 #include <QPushButton>
 #include <QRadioButton>
 #include <QRegularExpression>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 namespace {
@@ -34,9 +34,7 @@ RequestDialog::RequestDialog(const UiContext& context, const QStringList& names,
     setWindowTitle(tr("Create certificate signing request"));
     setMinimumWidth(context.theme.px(kWidth));
     auto* page = new QWidget(this);
-    m_column = new QVBoxLayout(page);
-    m_column->setContentsMargins(0, 0, 0, 0);
-    m_column->setSpacing(context.theme.px(12));
+    m_column = flushLayout<QVBoxLayout>(page, context.theme.px(12));
     auto* intro = new TextLabel(context.theme, TextStyle::Body,
                                 tr("The private key is created and stored on this computer. Send "
                                    "only the signing request (CSR) to your CA. When you load the "

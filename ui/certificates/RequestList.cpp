@@ -4,9 +4,8 @@
 #include "core/service/certificate/SigningRequests.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Lists.h"
-
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -16,8 +15,7 @@ RequestList::RequestList(const UiContext& context, QWidget* parent)
     : QWidget(parent)
     , m_context(context)
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(this);
     column->addWidget(new TextLabel(context.theme, TextStyle::CardTitle,
                                     tr("Pending signing requests"), this, Tone::Muted));
     m_list = new AttentionList(context.theme, this);

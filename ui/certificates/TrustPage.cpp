@@ -7,13 +7,13 @@
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QUrl>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -102,9 +102,7 @@ TrustPage::TrustPage(const UiContext& context, QWidget* parent)
     : QWidget(parent)
     , m_context(context)
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(context.theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(this, context.theme.px(12));
     makeBar(column);
     m_notice = new NoticeBar(context.theme, this);
     m_notice->setObjectName(QStringLiteral("trustNotice"));

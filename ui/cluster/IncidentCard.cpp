@@ -8,9 +8,8 @@
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
-
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 
@@ -20,8 +19,7 @@ IncidentCard::IncidentCard(const UiContext& context, QWidget* parent)
     , m_card(new ProblemCard(context.theme, "incidentCard", this))
     , m_progress(new NoticeBar(context.theme, this))
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(this);
     column->addWidget(m_card);
     column->addWidget(m_progress);
     hide();

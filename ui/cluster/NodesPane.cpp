@@ -13,12 +13,12 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/PageScroll.h"
 
 #include <QAction>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <map>
 
@@ -238,9 +238,7 @@ NodesPane::NodesPane(const UiContext& context, NodeActions& actions, QWidget* pa
     , m_actions(actions)
 {
     const Theme& theme = context.theme;
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(this, theme.px(12));
     m_filter = new FilterBar(theme, this);
     m_filter->setPlaceholder(tr("Filter nodes"));
     auto* top = new QHBoxLayout;

@@ -5,9 +5,9 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -32,8 +32,7 @@ TaskBar::TaskBar(const UiContext& context, const char* page, QWidget* parent)
     , m_context(context)
     , m_place{QLatin1String(page)}
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    flushLayout<QVBoxLayout>(this);
     hide();
 }
 

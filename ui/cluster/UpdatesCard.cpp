@@ -3,8 +3,7 @@
 
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
-
-#include <QVBoxLayout>
+#include "ui/common/widget/Layouts.h"
 
 namespace quorate::ui {
 
@@ -36,8 +35,7 @@ UpdatesCard::UpdatesCard(const Theme& theme, const QString& title, QWidget* pare
     m_table->setAccessibleName(title);
     m_table->setTable(m_model);
     card->add(m_table);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(this);
     column->addWidget(card);
     hide();
 }

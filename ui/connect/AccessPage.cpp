@@ -7,13 +7,13 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/connect/FileRow.h"
 
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -41,9 +41,7 @@ SnapshotTableModel<Entry>* makeModel(QObject* parent)
 
 QVBoxLayout* columnOf(QWidget* widget, int spacing)
 {
-    auto* column = new QVBoxLayout(widget);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(spacing);
+    auto* column = flushLayout<QVBoxLayout>(widget, spacing);
     return column;
 }
 

@@ -3,11 +3,11 @@
 
 #include "ui/common/Format.h"
 #include "ui/common/widget/Card.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Lists.h"
 
 #include <QDateTime>
 #include <QLocale>
-#include <QVBoxLayout>
 
 #include <map>
 
@@ -58,9 +58,7 @@ void CertificateView::setCertificates(const std::vector<net::CertificateInfo>& c
         }
     }
     auto* content = new QWidget(this);
-    auto* column = new QVBoxLayout(content);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(m_theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(content, m_theme.px(12));
     for (const auto& [fingerprint, entry] : byFingerprint) {
         auto* card = new Card(m_theme, entry.second.join(QStringLiteral(", ")), content);
         auto* list = new KeyValueList(m_theme, card);

@@ -3,9 +3,9 @@
 
 #include "ui/common/widget/CodeView.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 
 #include <QCheckBox>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 
@@ -13,8 +13,7 @@ CommandsPage::CommandsPage(const Theme& theme, QWidget* parent)
     : QWidget(parent)
 {
     constexpr int kLines = 6;
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(this);
     m_hint = new TextLabel(theme, TextStyle::Body, {}, this, Tone::Muted);
     m_hint->setWordWrap(true);
     m_commands = new CodeView(theme, CodeView::Mode::Text, kLines, this);

@@ -4,6 +4,7 @@
 #include "core/service/cluster/Environments.h"
 #include "ui/common/TypedPath.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/connect/AccessPage.h"
@@ -26,7 +27,6 @@
 #include <QPushButton>
 #include <QRadioButton>
 #include <QScreen>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 
@@ -136,8 +136,7 @@ QLayout* ConnectDialog::makeButtons()
 QWidget* ConnectDialog::makePage(const QWidgetList& parts)
 {
     auto* page = new QWidget(this);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(page);
     for (QWidget* part : parts) {
         column->addWidget(part);
     }

@@ -2,8 +2,8 @@
 #include "ui/connect/FileRow.h"
 
 #include "ui/common/dialog/Dialogs.h"
+#include "ui/common/widget/Layouts.h"
 
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPointer>
 #include <QPushButton>
@@ -14,8 +14,7 @@ QWidget* makeFileRow(const UiContext& context, QLineEdit* field, const QString& 
                      const QString& title, const QStringList& filters)
 {
     auto* part = new QWidget(field->parentWidget());
-    auto* row = new QHBoxLayout(part);
-    row->setContentsMargins(0, 0, 0, 0);
+    auto* row = flushLayout<QHBoxLayout>(part);
     auto* browse = new QPushButton(QObject::tr("Choose…"), part);
     browse->setObjectName(buttonName);
     browse->setAccessibleDescription(title);

@@ -2,12 +2,12 @@
 #include "ui/connect/FingerprintPage.h"
 
 #include "ui/common/dialog/Dialogs.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/connect/CertificateView.h"
 
 #include <QCheckBox>
 #include <QPointer>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 
@@ -17,8 +17,7 @@ FingerprintPage::FingerprintPage(const UiContext& context, ConnectController& co
     , m_context(context)
     , m_controller(controller)
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(this);
     m_certificates = new CertificateView(context.theme, this);
     m_certificates->setObjectName(QStringLiteral("certificateView"));
     m_addCa = new QPushButton(tr("Add CA…"), this);

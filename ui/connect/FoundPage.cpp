@@ -3,12 +3,12 @@
 
 #include "core/base/VisibleText.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/connect/HostLines.h"
 
 #include <QButtonGroup>
 #include <QCheckBox>
 #include <QRadioButton>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 
@@ -26,8 +26,7 @@ void FoundPage::showSurvey(const service::HostSurvey& survey)
     delete m_content;
     m_choices.clear();
     m_content = new QWidget(this);
-    auto* column = new QVBoxLayout(m_content);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(m_content);
     for (const service::FoundSystem& found : survey.found) {
         addSystem(found);
     }

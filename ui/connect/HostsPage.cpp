@@ -7,6 +7,7 @@
 #include "ui/common/widget/CodeView.h"
 #include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/connect/FileRow.h"
@@ -47,9 +48,7 @@ HostsPage::HostsPage(const UiContext& context, QWidget* parent)
     , m_context(context)
 {
     const Theme& theme = context.theme;
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(this, theme.px(12));
     auto* form = m_form = new QFormLayout;
     form->setRowWrapPolicy(QFormLayout::WrapLongRows);
     column->addLayout(form);

@@ -6,6 +6,7 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 
 #include <QFormLayout>
 #include <QLineEdit>
@@ -18,9 +19,7 @@ namespace quorate::ui {
 ServicePage::ServicePage(const Theme& theme, QWidget* parent)
     : QWidget(parent)
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(this, theme.px(12));
     auto* lead = new TextLabel(theme, TextStyle::Body, service::serviceOffer().translated(), this);
     lead->setWordWrap(true);
     column->addWidget(lead);

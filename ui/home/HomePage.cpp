@@ -9,13 +9,12 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/common/widget/ProblemCard.h"
 #include "ui/common/widget/QuorumBanner.h"
 
 #include <QComboBox>
-#include <QHBoxLayout>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 
@@ -26,9 +25,7 @@ HomePage::HomePage(const UiContext& context, QWidget* parent)
 {
     setObjectName(QStringLiteral("homePage"));
     const Theme& theme = context.theme;
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(0, 0, 0, 0);
-    outer->setSpacing(0);
+    auto* outer = flushLayout<QVBoxLayout>(this, 0);
     outer->addWidget(makeHead());
     auto* page = new QWidget(this);
     auto* column = new QVBoxLayout(page);

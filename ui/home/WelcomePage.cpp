@@ -2,14 +2,13 @@
 #include "ui/home/WelcomePage.h"
 
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/common/widget/PlainLabel.h"
 
-#include <QHBoxLayout>
 #include <QIcon>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 
@@ -19,8 +18,7 @@ WelcomePage::WelcomePage(const Theme& theme, bool canPractise, QWidget* parent)
 {
     setObjectName(QStringLiteral("welcomePage"));
     auto* page = new QWidget(this);
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(0, 0, 0, 0);
+    auto* outer = flushLayout<QVBoxLayout>(this);
     outer->addWidget(new PageScroll(page, this)); // now, while there is nothing to measure
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(theme.px(40), theme.px(40), theme.px(40), theme.px(40));
@@ -67,9 +65,7 @@ QPushButton* WelcomePage::addWay(QVBoxLayout* column, const QString& action, con
                                  const QString& name)
 {
     auto* way = new QWidget(this);
-    auto* row = new QHBoxLayout(way);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(m_theme.px(14));
+    auto* row = flushLayout<QHBoxLayout>(way, m_theme.px(14));
     auto* button = new QPushButton(action, way);
     button->setObjectName(name);
     button->setAccessibleDescription(what);

@@ -7,6 +7,7 @@
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/metering/UsageWords.h"
@@ -21,7 +22,6 @@
 #include <QSignalBlocker>
 #include <QStackedWidget>
 #include <QTabBar>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -182,9 +182,7 @@ ImportDialog::ImportDialog(const UiContext& context, const metering::Zone& zone,
     outer->setContentsMargins(margin, margin, margin, theme.px(16));
     outer->setSpacing(theme.px(12));
     auto* page = new QWidget(this);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(page, theme.px(12));
     outer->addWidget(new PageScroll(page, this), 1);
     m_notice = new NoticeBar(theme, this);
     m_notice->setObjectName(QStringLiteral("importNotice"));
@@ -284,9 +282,7 @@ QWidget* ImportDialog::makeTables()
     m_rejected = fillImportTable(rejected, {tr("Line"), tr("Reason")}, true);
     rejected->setEmptyText(tr("No rows were rejected."), {});
     m_tables->addWidget(rejected);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = flushLayout<QVBoxLayout>(page, 0);
     column->addWidget(m_tabs);
     column->addWidget(m_tables, 1);
     connect(m_tabs, &QTabBar::currentChanged, m_tables, &QStackedWidget::setCurrentIndex);

@@ -11,6 +11,7 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/metering/ImportDialog.h"
@@ -23,7 +24,6 @@
 #include <QFileInfo>
 #include <QMenu>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -59,9 +59,7 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
     m_pages->addWidget(m_empty);
     m_pages->addWidget(makeBoard());
     column->addWidget(m_pages, 1);
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(0, 0, 0, 0);
-    outer->setSpacing(0);
+    auto* outer = flushLayout<QVBoxLayout>(this, 0);
     outer->addWidget(head);
     outer->addWidget(new PageScroll(page, this), 1);
     // Notices are at the bottom, so that they move nothing when they come and go.
@@ -163,9 +161,7 @@ QWidget* MeteringPane::makeBoard()
 {
     const Theme& theme = m_context.theme;
     auto* board = new QWidget(m_pages);
-    auto* column = new QVBoxLayout(board);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(board, theme.px(12));
     auto* card = new Card(theme, {}, board, Card::Padding::Flush);
     m_pools = new PoolTable(m_context, *m_controller, card);
     card->add(m_pools);

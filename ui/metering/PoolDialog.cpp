@@ -4,6 +4,7 @@
 #include "ui/common/Format.h"
 #include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/metering/UsageWords.h"
 
@@ -12,7 +13,6 @@
 #include <QGridLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <cmath>
 
@@ -102,8 +102,7 @@ PoolDialog::PoolDialog(const UiContext& context, MeteringController& controller,
 QWidget* PoolDialog::makeCounts()
 {
     auto* page = new QWidget(this);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(page);
     m_grid = new QGridLayout;
     int place = 0;
     for (const QString& title :

@@ -5,11 +5,11 @@
 #include "core/metering/store/UsageDeletion.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/metering/PoolDialog.h"
 #include "ui/metering/UsageBar.h"
 
 #include <QMenu>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -37,8 +37,7 @@ PoolTable::PoolTable(const UiContext& context, MeteringController& controller, Q
     m_view->setTable(m_model);
     m_view->rememberLayout(context.settings, m_view->objectName());
     m_view->setRowMenu([this](QMenu& menu, const QStringList&) { menu.addActions(actions()); });
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(this);
     column->addWidget(m_view);
     connect(m_edit, &QAction::triggered, this, &PoolTable::editPool);
     connect(m_delete, &QAction::triggered, this, &PoolTable::askDeleteUsage);

@@ -6,6 +6,7 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/metering/SessionTable.h"
 #include "ui/metering/UsageWords.h"
@@ -13,7 +14,6 @@
 #include <QCheckBox>
 #include <QMenu>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 namespace {
@@ -56,8 +56,7 @@ UsageDetails::UsageDetails(const UiContext& context, MeteringController& control
     m_openOnly->setObjectName(QStringLiteral("openOnlyCheck"));
     m_note->setWordWrap(true);
     makeTables();
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(this);
     auto* row = new FlowLayout(context.theme.px(12));
     row->addWidget(m_group);
     row->addWidget(m_openOnly);

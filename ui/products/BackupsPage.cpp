@@ -11,12 +11,11 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/products/Outcome.h"
 
-#include <QHBoxLayout>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 namespace {
@@ -107,9 +106,7 @@ BackupsPage::BackupsPage(const UiContext& context, QWidget* parent)
           [this] { showBackups(); })
 {
     const Theme& theme = context.theme;
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(this, theme.px(12));
     auto* row = new QHBoxLayout;
     row->setSpacing(theme.px(8));
     m_state = new TextLabel(theme, TextStyle::Body, {}, this);

@@ -2,10 +2,9 @@
 #include "ui/products/ChangeRow.h"
 
 #include "ui/common/Format.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/products/Outcome.h"
-
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -20,8 +19,7 @@ ChangeRow::ChangeRow(const Theme& theme, QWidget* pane)
     : QWidget(pane)
     , m_progress(new ProgressRow(theme, this))
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(this);
     column->addWidget(m_progress);
     m_progress->setObjectName(QStringLiteral("changeProgress"));
     connect(m_progress, &ProgressRow::cancelRequested, this, [this] {

@@ -4,8 +4,7 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
-
-#include <QBoxLayout>
+#include "ui/common/widget/Layouts.h"
 
 namespace quorate::ui {
 
@@ -46,8 +45,7 @@ ItemCard::ItemCard(const UiContext& context, QWidget* parent)
     card->add(m_facts);
     m_properties = addPart(context, *card->content(), "itemProperties");
     m_events = addPart(context, *card->content(), "itemEvents");
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(this);
     column->addWidget(card);
     column->addStretch(1);
 }

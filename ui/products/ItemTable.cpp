@@ -5,9 +5,9 @@
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
+#include "ui/common/widget/Layouts.h"
 
 #include <QSignalBlocker>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -60,8 +60,7 @@ void ItemTable::makeView(const char* name, const QString& title,
     m_view->setTable(m_model);
     m_view->rememberLayout(m_context.settings, QLatin1String(name));
     card->add(m_view);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(this);
     column->addWidget(card);
 }
 

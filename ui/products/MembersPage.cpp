@@ -12,13 +12,12 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/products/Outcome.h"
 
-#include <QHBoxLayout>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -166,9 +165,7 @@ MembersPage::MembersPage(const UiContext& context, QWidget* parent)
     , m_candidates(*this, context.clock, service::memberCandidates, [this] { showMembers(); })
 {
     const Theme& theme = context.theme;
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(this, theme.px(12));
     column->addWidget(makeButtons());
     m_notice = new NoticeBar(theme, this);
     m_notice->setObjectName(QStringLiteral("membersNotice"));
@@ -202,9 +199,7 @@ MembersPage::MembersPage(const UiContext& context, QWidget* parent)
 QWidget* MembersPage::makeButtons()
 {
     auto* bar = new QWidget(this);
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(m_context.theme.px(8));
+    auto* row = flushLayout<QHBoxLayout>(bar, m_context.theme.px(8));
     row->addStretch(1);
     const auto add = [bar, row](const QString& words, const char* name) {
         auto* button = new QPushButton(words, bar);

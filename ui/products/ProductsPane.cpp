@@ -8,6 +8,7 @@
 #include "ui/common/table/FilterBar.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/HeadlineBar.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/products/ActivationTable.h"
 #include "ui/products/ChangeRow.h"
@@ -20,7 +21,6 @@
 #include <QMenu>
 #include <QMimeData>
 #include <QScopedValueRollback>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <functional>
@@ -79,9 +79,7 @@ ProductsPane::ProductsPane(const UiContext& context, QWidget* parent)
 QWidget* ProductsPane::makeTables()
 {
     auto* tables = new QWidget(this);
-    auto* column = new QVBoxLayout(tables);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(m_context.theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(tables, m_context.theme.px(12));
     m_filter = new FilterBar(m_context.theme, tables);
     column->addWidget(m_filter);
     m_activations = new ActivationTable(m_context, this);

@@ -9,6 +9,7 @@
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/home/HomePage.h"
 #include "ui/home/WelcomePage.h"
@@ -24,7 +25,6 @@
 #include "ui/shell/WindowInput.h"
 #include "ui/upgrade/UpgradePane.h"
 
-#include <QBoxLayout>
 #include <QCloseEvent>
 #include <QScreen>
 #include <QScrollArea>
@@ -121,8 +121,7 @@ MainWindow::~MainWindow() = default;
 QWidget* MainWindow::grounded(QWidget* content, Surface::Ground ground, Qt::Edges hairlines)
 {
     auto* surface = new Surface(m_context.theme, ground, hairlines, this);
-    auto* column = new QVBoxLayout(surface);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(surface);
     column->addWidget(content);
     return surface;
 }
@@ -289,20 +288,14 @@ void MainWindow::tick()
 void MainWindow::makePlaces()
 {
     auto* central = new QWidget(this);
-    auto* row = new QHBoxLayout(central);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
+    auto* row = flushLayout<QHBoxLayout>(central, 0);
     auto* main = new QWidget(central);
-    auto* column = new QVBoxLayout(main);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = flushLayout<QVBoxLayout>(main, 0);
     m_needBar = new NeedBar(m_context, std::bind_front(&MainWindow::isShown, this), main);
     connect(m_needBar, &NeedBar::needChosen, m_links, &Links::openNeed);
     m_places = new QStackedWidget(main);
     m_clusterPlace = new QWidget(m_places);
-    auto* place = new QVBoxLayout(m_clusterPlace);
-    place->setContentsMargins(0, 0, 0, 0);
-    place->setSpacing(0);
+    auto* place = flushLayout<QVBoxLayout>(m_clusterPlace, 0);
     place->addWidget(grounded(m_header, Surface::Ground::Panel, Qt::BottomEdge));
     place->addWidget(m_stack, 1);
     m_clusterPlace->hide();
@@ -339,9 +332,7 @@ void MainWindow::showSidePage(const PaneStack::Entry& entry)
         place = new QWidget(m_places);
         Pane* pane = entry.create(place);
         adopt(pane);
-        auto* column = new QVBoxLayout(place);
-        column->setContentsMargins(0, 0, 0, 0);
-        column->setSpacing(0);
+        auto* column = flushLayout<QVBoxLayout>(place, 0);
         if (pane->findChild<Surface*>({}, Qt::FindDirectChildrenOnly)
             == nullptr) { // no header of its own
             const Theme& theme = m_context.theme;

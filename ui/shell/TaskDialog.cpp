@@ -6,6 +6,7 @@
 #include "ui/cluster/NodeDoorActions.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/connect/FileRow.h"
@@ -15,7 +16,6 @@
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 namespace {
@@ -67,9 +67,7 @@ TaskDialog::TaskDialog(const UiContext& context, service::ClusterService& cluste
     m_notice->setObjectName(QStringLiteral("taskNotice"));
     column->addWidget(m_notice);
     auto* body = new QWidget(this);
-    auto* parts = new QVBoxLayout(body);
-    parts->setContentsMargins(0, 0, 0, 0);
-    parts->setSpacing(theme.px(kTaskSpacing));
+    auto* parts = flushLayout<QVBoxLayout>(body, theme.px(kTaskSpacing));
     parts->addWidget(m_findings);
     m_steps->setObjectName(QStringLiteral("taskSteps"));
     m_steps->setWordWrap(true);

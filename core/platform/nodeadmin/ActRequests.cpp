@@ -105,16 +105,6 @@ std::optional<ActRequest> requestFor(const Act& act)
         act);
 }
 
-ProbeOutcome outcomeOf(OperationStatus::State state)
-{
-    switch (state) {
-    case OperationStatus::State::Running: return ProbeOutcome::Running;
-    case OperationStatus::State::Succeeded: return ProbeOutcome::Done;
-    case OperationStatus::State::Failed: return ProbeOutcome::Failed;
-    }
-    return ProbeOutcome::Unknown;
-}
-
 ProbeOutcome judgeByState(const Act& act, const NodeAnswer& now,
                           const std::optional<Observation>& before)
 {

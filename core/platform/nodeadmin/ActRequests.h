@@ -17,9 +17,6 @@ struct ActRequest {
 /// Returns nullopt if the act is not a single request (stage) or is unsupported.
 [[nodiscard]] std::optional<ActRequest> requestFor(const Act& act);
 
-/// The outcome of an operation that was found by its key.
-ProbeOutcome outcomeOf(OperationStatus::State state);
-
 /// Decides from the node's state when it has never seen the key. `before` is the observation from
 /// before the act. Works for service start and stop, reboot and install. Scale and look-for-updates
 /// leave no trace, so they are NotDone.

@@ -240,9 +240,7 @@ Change removeBackups(const Backups& backups)
                     return of.removeBackup(backup.node, backup.id, key, stop);
                 });
             return andThen(std::move(removed), [](bool) -> Result<OperationStatus> {
-                OperationStatus status;
-                status.state = OperationStatus::State::Succeeded;
-                return status;
+                return OperationStatus{.state = OperationStatus::State::Succeeded};
             });
         };
         change.steps.push_back(std::move(step));

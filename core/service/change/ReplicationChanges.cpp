@@ -84,9 +84,7 @@ Change changeReplication(const Text& title, const std::vector<product::Replicati
                 platform,
                 [&](platform::Replication& of) { return of.carryOut(each, settings, key, stop); });
             return andThen(std::move(done), [](bool) -> Result<OperationStatus> {
-                OperationStatus status;
-                status.state = OperationStatus::State::Succeeded;
-                return status;
+                return OperationStatus{.state = OperationStatus::State::Succeeded};
             });
         };
         change.steps.push_back(std::move(step));

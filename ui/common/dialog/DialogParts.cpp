@@ -3,6 +3,7 @@
 
 #include "core/base/VisibleText.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
 
@@ -10,14 +11,12 @@
 #include <QClipboard>
 #include <QGridLayout>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QTimer>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 namespace {
@@ -99,9 +98,7 @@ PlainDialog::PlainDialog(const Theme& theme, QWidget* parent, const QString& tit
     head->addWidget(label, 1);
     column->addLayout(head);
     auto* body = new QWidget(this);
-    m_body = new QVBoxLayout(body);
-    m_body->setContentsMargins(0, 0, 0, 0);
-    m_body->setSpacing(theme.px(10));
+    m_body = flushLayout<QVBoxLayout>(body, theme.px(10));
     m_body->setAlignment(Qt::AlignTop);
     column->addWidget(new PageScroll(body, this), 1); // the buttons stay visible
     m_pinned = new QVBoxLayout;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/widget/Fold.h"
 
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/PlainLabel.h"
 
 #include <QPointer>
 #include <QPushButton>
 #include <QSettings>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 
@@ -17,9 +17,7 @@ Fold::Fold(const Theme& theme, QSettings* settings, const char* name, const QStr
     , m_content(new QWidget(this))
 {
     for (QWidget* owner : QWidgetList{this, m_content}) {
-        auto* column = new QVBoxLayout(owner);
-        column->setContentsMargins(0, 0, 0, 0);
-        column->setSpacing(theme.px(8));
+        flushLayout<QVBoxLayout>(owner, theme.px(8));
     }
     layout()->addWidget(m_button);
     layout()->addWidget(m_content);

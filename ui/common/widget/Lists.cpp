@@ -4,9 +4,9 @@
 #include "core/base/VisibleText.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 
 #include <QGridLayout>
-#include <QHBoxLayout>
 #include <QHelpEvent>
 #include <QPainter>
 #include <QPushButton>
@@ -93,9 +93,7 @@ void AttentionList::rebuild()
 QWidget* AttentionList::makeRow(const AttentionItem& item)
 {
     auto* owner = new QWidget(this);
-    auto* row = new QHBoxLayout(owner);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(theme().px(10));
+    auto* row = flushLayout<QHBoxLayout>(owner, theme().px(10));
     row->addWidget(makeGlyph(theme(), owner, item.glyph, item.tone), 0, Qt::AlignTop);
     auto* text = new TextLabel(theme(), TextStyle::Body, item.text, owner);
     text->setWordWrap(true);
@@ -268,9 +266,7 @@ void KeyValueList::rebuild()
             m_grid->addWidget(value, row, 1, Qt::AlignTop);
         } else {
             auto* owner = new QWidget(this);
-            auto* pair = new QHBoxLayout(owner);
-            pair->setContentsMargins(0, 0, 0, 0);
-            pair->setSpacing(theme().px(6));
+            auto* pair = flushLayout<QHBoxLayout>(owner, theme().px(6));
             pair->addWidget(makeGlyph(theme(), owner, item.glyph,
                                       item.tone == Tone::Plain ? Tone::Ok : item.tone),
                             0, Qt::AlignTop);

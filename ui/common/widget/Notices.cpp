@@ -7,14 +7,13 @@
 #include "ui/common/Format.h"
 #include "ui/common/theme/Restyle.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 
-#include <QHBoxLayout>
 #include <QPainter>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QStyle>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -151,9 +150,7 @@ void NoticeBar::paintEvent(QPaintEvent*)
 ProgressRow::ProgressRow(const Theme& theme, QWidget* parent)
     : ThemedWidget(theme, parent)
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(5));
+    auto* column = flushLayout<QVBoxLayout>(this, theme.px(5));
     auto* row = new QHBoxLayout;
     m_title = new TextLabel(theme, TextStyle::Body, {}, this);
     m_figures = new ElidedLabel(theme, {}, this);

@@ -5,9 +5,9 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/table/WrapRows.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 
 #include <QCheckBox>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 
@@ -31,8 +31,7 @@ CheckList::CheckList(const Theme& theme, UpgradeController& controller, QWidget*
     m_chosen->setObjectName(QStringLiteral("chosenCheck"));
     m_chosen->setWordWrap(true);
     m_override->setObjectName(QStringLiteral("overrideCheck"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(this);
     for (QWidget* part : QWidgetList{m_table, m_chosen, m_override}) {
         column->addWidget(part);
     }

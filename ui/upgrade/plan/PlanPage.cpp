@@ -13,11 +13,11 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/ProblemCard.h"
 #include "ui/upgrade/plan/PlanDetails.h"
 #include "ui/upgrade/wizard/MethodChoice.h"
 
-#include <QBoxLayout>
 #include <QCheckBox>
 #include <QLineEdit>
 #include <QMouseEvent>
@@ -343,8 +343,7 @@ void PlanPage::refreshWarnings()
     m_shownWarnings = warnings;
     for (const auto& warning : warnings) {
         auto* line = new QWidget(m_summaryCard);
-        auto* row = new QHBoxLayout(line);
-        row->setContentsMargins(0, 0, 0, 0);
+        auto* row = flushLayout<QHBoxLayout>(line);
         auto* check = new QCheckBox(line);
         check->setObjectName(QStringLiteral("accept-%1").arg(warning.id));
         check->setAccessibleName(visibleText(warning.text.translated()));

@@ -4,11 +4,11 @@
 #include "ui/cluster/NodeDoorActions.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Lists.h"
 
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 
@@ -16,8 +16,7 @@ GuidedStep::GuidedStep(const UiContext& context, QWidget* parent)
     : QWidget(parent)
 {
     setObjectName(QStringLiteral("guidedStep"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(this);
     m_card = new Card(context.theme, {}, this);
     column->addWidget(m_card);
     m_text = new KeyValueList(context.theme, m_card);

@@ -6,11 +6,11 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/upgrade/run/TakeOverDialog.h"
 
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 
@@ -29,9 +29,7 @@ OtherRunPage::OtherRunPage(const UiContext& context, QWidget* parent)
     , m_context(context)
 {
     const Theme& theme = context.theme;
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(this, theme.px(12));
     auto* head = new QHBoxLayout;
     column->addLayout(head);
     m_title = new TextLabel(theme, TextStyle::SentenceStrong, {}, this);

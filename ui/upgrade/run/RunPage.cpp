@@ -7,6 +7,7 @@
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/upgrade/run/GuidedStep.h"
 #include "ui/upgrade/run/RunProgress.h"
@@ -15,10 +16,8 @@
 #include "ui/upgrade/run/TakeOverDialog.h"
 
 #include <QApplication>
-#include <QHBoxLayout>
 #include <QPushButton>
 #include <QTimer>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -45,9 +44,7 @@ RunPage::RunPage(const UiContext& context, QWidget* parent)
 {
     setObjectName(QStringLiteral("runPage"));
     const Theme& theme = context.theme;
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(this, theme.px(12));
     column->addWidget(makeHead());
     m_attention = new ProblemCard(theme, "runAttention", this);
     column->addWidget(m_attention);
@@ -82,8 +79,7 @@ QWidget* RunPage::makeHead()
 {
     const Theme& theme = m_context.theme;
     auto* head = new QWidget(this);
-    auto* row = new QHBoxLayout(head);
-    row->setContentsMargins(0, 0, 0, 0);
+    auto* row = flushLayout<QHBoxLayout>(head);
     auto* column = new QVBoxLayout;
     row->addLayout(column, 1);
     column->setSpacing(theme.px(4));

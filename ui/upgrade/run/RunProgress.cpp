@@ -7,12 +7,12 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/upgrade/run/AvailabilityStrip.h"
 #include "ui/upgrade/run/StepOutput.h"
 
 #include <QAbstractButton>
-#include <QBoxLayout>
 #include <QScopedValueRollback>
 
 #include <algorithm>
@@ -32,9 +32,7 @@ RunProgress::RunProgress(const UiContext& context, QWidget* details, QWidget* pa
     , m_context(context)
 {
     const Theme& theme = context.theme;
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(this, theme.px(12));
     m_counts = new TextLabel(theme, TextStyle::Body, {}, this);
     m_counts->setObjectName(QStringLiteral("runCounts"));
     m_counts->setWordWrap(true);

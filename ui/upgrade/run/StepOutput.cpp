@@ -4,8 +4,7 @@
 #include "core/system/Library.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/CodeView.h"
-
-#include <QVBoxLayout>
+#include "ui/common/widget/Layouts.h"
 
 namespace quorate::ui {
 
@@ -13,8 +12,7 @@ StepOutput::StepOutput(const Theme& theme, QWidget* parent)
     : QWidget(parent)
 {
     setObjectName(QStringLiteral("stepOutput"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = flushLayout<QVBoxLayout>(this);
     m_card = new Card(theme, tr("Command and output"), this);
     column->addWidget(m_card);
     m_command = new CodeView(theme, CodeView::Mode::Text, 2, m_card);

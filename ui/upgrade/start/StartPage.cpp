@@ -15,15 +15,14 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/upgrade/plan/PlanFacts.h"
 #include "ui/upgrade/run/OtherRunPage.h"
 #include "ui/upgrade/start/PreflightMessage.h"
 
-#include <QHBoxLayout>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -110,9 +109,7 @@ StartPage::StartPage(const UiContext& context, QWidget* parent)
     , m_context(context)
 {
     const Theme& theme = context.theme;
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(this, theme.px(12));
     m_damagedColumn = new QVBoxLayout;
     m_damagedColumn->setSpacing(theme.px(8));
     column->addLayout(m_damagedColumn);

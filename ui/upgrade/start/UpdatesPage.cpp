@@ -11,9 +11,8 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/CodeView.h"
 #include "ui/common/widget/HeadlineBar.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
-
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 namespace {
@@ -83,9 +82,7 @@ UpdatesPage::UpdatesPage(const UiContext& context, QWidget* parent)
           [this] { showSurvey(); }, kUpdatesReadEvery)
 {
     const Theme& theme = context.theme;
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(this, theme.px(12));
     m_headline = new HeadlineBar(theme, "updatesHeadline", this);
     column->addWidget(m_headline);
     m_notice = new NoticeBar(theme, this);

@@ -5,6 +5,7 @@
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/upgrade/plan/PlanPage.h"
@@ -13,13 +14,11 @@
 #include "ui/upgrade/wizard/WizardPages.h"
 
 #include <QApplication>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QMouseEvent>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QTimer>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 
@@ -51,9 +50,7 @@ UpgradeWizard::UpgradeWizard(const UiContext& context, service::ClusterService& 
     if (preset) {
         m_controller->preset(*preset);
     }
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(12));
+    auto* column = flushLayout<QVBoxLayout>(this, theme.px(12));
     m_notice = new NoticeBar(theme, this);
     m_notice->setObjectName(QStringLiteral("wizardNotice"));
     column->addWidget(m_notice);
@@ -81,9 +78,7 @@ UpgradeWizard::UpgradeWizard(const UiContext& context, service::ClusterService& 
 QWidget* UpgradeWizard::makeFooter()
 {
     auto* footer = new QWidget(this);
-    auto* column = new QVBoxLayout(footer);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(m_context.theme.px(8));
+    auto* column = flushLayout<QVBoxLayout>(footer, m_context.theme.px(8));
     auto* row = new QHBoxLayout;
     row->setSpacing(m_context.theme.px(8));
     auto* leave = new QPushButton(tr("Discard"), footer);

@@ -8,18 +8,17 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/upgrade/wizard/MethodChoice.h"
 
 #include <QCheckBox>
 #include <QDateTimeEdit>
 #include <QDragEnterEvent>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QMimeData>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 
@@ -33,9 +32,7 @@ WizardPage::WizardPage(const UiContext& context, UpgradeController& controller, 
     , m_context(context)
     , m_controller(controller)
 {
-    m_column = new QVBoxLayout(this);
-    m_column->setContentsMargins(0, 0, 0, 0);
-    m_column->setSpacing(context.theme.px(12));
+    m_column = flushLayout<QVBoxLayout>(this, context.theme.px(12));
 }
 
 PackagePage::PackagePage(const UiContext& context, UpgradeController& controller, QWidget* parent)

@@ -19,16 +19,6 @@ constexpr char kRedeployPrefix[] = "redeploy/";
 
 ProbeOutcome doneWhen(bool done) { return done ? ProbeOutcome::Done : ProbeOutcome::NotDone; }
 
-ProbeOutcome outcomeOf(OperationStatus::State state)
-{
-    switch (state) {
-    case OperationStatus::State::Running: return ProbeOutcome::Running;
-    case OperationStatus::State::Succeeded: return ProbeOutcome::Done;
-    case OperationStatus::State::Failed: return ProbeOutcome::Failed;
-    }
-    return ProbeOutcome::Unknown;
-}
-
 OperationId operationFor(const IdempotencyKey& key)
 {
     return OperationId{key.value.isEmpty() ? QUuid::createUuid().toString(QUuid::WithoutBraces)
@@ -403,7 +393,7 @@ Async<ProbeOutcome> Acts::probe(const ActTarget& target, const Act& act, const I
     if (const auto drain = m_drains.find(id);
         drain != m_drains.end()
         && drain->second->status().state == OperationStatus::State::Running) {
-        return ready<ProbeOutcome>(outcomeOf(drain->second->status().state));
+        return ready<ProbeOutcome>(platform::outcomeOf(drain->second->status().state));
     }
     if (const auto drain = m_drains.find(id);
         drain != m_drains.end()
@@ -412,7 +402,7 @@ Async<ProbeOutcome> Acts::probe(const ActTarget& target, const Act& act, const I
         return probe(target, act::Cordon{}, {}, std::move(before), std::move(stop));
     }
     if (const auto watch = m_byHand.find(id); watch != m_byHand.end()) {
-        return ready<ProbeOutcome>(outcomeOf(watch->second->status().state));
+        return ready<ProbeOutcome>(platform::outcomeOf(watch->second->status().state));
     }
     const auto* redeployed = std::get_if<act::Redeploy>(&act);
     if (redeployed == nullptr && !target.node) {

@@ -37,24 +37,6 @@ QString kebab(const QString& reason)
     return out;
 }
 
-ErrorKind kindOf(int code)
-{
-    switch (code) {
-    case 401: return ErrorKind::Unauthorized;
-    case 403: return ErrorKind::Forbidden;
-    case 404:
-    case 410: return ErrorKind::NotFound;
-    case 409:
-    case 412: return ErrorKind::Conflict;
-    case 429: return ErrorKind::Server;
-    default: break;
-    }
-    if (code >= 500) {
-        return ErrorKind::Server;
-    }
-    return code >= 400 ? ErrorKind::Validation : ErrorKind::Protocol;
-}
-
 /// RBAC denials say `User "ops" cannot …`. Other denials name their source: a webhook or a quota.
 bool isAboutRights(const QString& message)
 {
@@ -136,12 +118,13 @@ KubeStatus statusFrom(const KubeAnswer& answer)
 Error kubeError(const KubeStatus& status, const QString& endpoint)
 {
     const QString word = kebab(status.reason);
-    Error error = makeError(
-        kindOf(status.code), word.isEmpty() ? QStringLiteral("http-%1").arg(status.code) : word,
-        status.message.isEmpty()
-            ? Text::tr("The API server responded with status %1").arg(status.code)
-            : status.message,
-        cureOf(status));
+    Error error =
+        makeError(net::kindForStatus(status.code),
+                  word.isEmpty() ? QStringLiteral("http-%1").arg(status.code) : word,
+                  status.message.isEmpty()
+                      ? Text::tr("The API server responded with status %1").arg(status.code)
+                      : status.message,
+                  cureOf(status));
     error.httpStatus = status.code;
     error.endpoint = endpoint;
     error.retryable = status.code == 429 || status.code >= 500;
