@@ -62,17 +62,4 @@ bool Packed::readFrom(QByteArrayView& bytes, std::size_t count)
     return true;
 }
 
-bool Packed::operator==(const Packed& other) const
-{
-    if (m_size != other.m_size) {
-        return false;
-    }
-    for (std::size_t at = 0; at < m_size; ++at) {
-        if ((*this)[at] != other[at]) {
-            return false;
-        }
-    }
-    return true;
-}
-
 } // namespace quorate::metering

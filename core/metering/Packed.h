@@ -39,7 +39,6 @@ public:
     void writeTo(QByteArray& bytes) const;
     /// Takes a column of `count` numbers from the front of `bytes`; false when it is damaged.
     [[nodiscard]] bool readFrom(QByteArrayView& bytes, std::size_t count);
-    bool operator==(const Packed& other) const;
 
 private:
     static constexpr std::size_t kSlack = sizeof(quint64); ///< each number is read as a whole word

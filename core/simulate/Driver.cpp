@@ -560,7 +560,6 @@ Outcome Driver::outcome()
         out.stop = run::viewOf(m_plan, m_state, m_now).sentence;
     }
     out.votersSeen = m_state.votersSeen;
-    out.resumeDiffers = m_differs;
     out.violations = m_cluster.violations();
     out.violations.insert(out.violations.end(), m_violations.begin(), m_violations.end());
     if (m_neverEnds || !isOver()) {

@@ -50,7 +50,6 @@ struct Outcome {
         false; ///< by Scenario::eventsMax, or at a manual step that the model cannot do
     Text stop; ///< why the run waits for a person, or has failed
     std::vector<run::VotersPoint> votersSeen;
-    bool resumeDiffers = false;      ///< a replayed state differed from the live state
     std::vector<QString> violations; ///< names, in order of occurrence
     QString essence;
     QStringList trace;

@@ -186,19 +186,6 @@ Result<void> Profiles::setEnvironment(const ClusterId& id, Environment environme
         {id.value, toString(environment)});
 }
 
-Result<Environment> Profiles::environment(const ClusterId& id)
-{
-    QSqlDatabase connection = m_file.database();
-    auto query = detail::execute(
-        connection, QStringLiteral("SELECT environment FROM identities WHERE cluster = ?"),
-        {id.value});
-    if (!query) {
-        return fail(std::move(query).error());
-    }
-    const QString text = query->next() ? query->value(0).toString() : QString();
-    return environmentFrom(text).value_or(Environment::Untagged);
-}
-
 Result<void> Profiles::setKeepsEtcd(const ClusterId& id, bool keeps)
 {
     return m_file.write(QStringLiteral("UPDATE profiles SET keeps_etcd = ? WHERE id = ?"),

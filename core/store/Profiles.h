@@ -47,7 +47,6 @@ public:
     [[nodiscard]] Result<void> setLeaseNamespace(const ClusterId& id, const QString& nameSpace);
     [[nodiscard]] Result<QString> leaseNamespace(const ClusterId& id); ///< empty also if unknown
     [[nodiscard]] Result<void> setEnvironment(const ClusterId& id, Environment environment);
-    [[nodiscard]] Result<Environment> environment(const ClusterId& id); ///< Untagged when unknown
     [[nodiscard]] Result<void> setKeepsEtcd(const ClusterId& id, bool keeps);
     [[nodiscard]] Result<void> removeProfile(const ClusterId& id);
 

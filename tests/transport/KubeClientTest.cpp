@@ -106,25 +106,17 @@ TEST_F(KubeClientTest, SendsPasswords)
     EXPECT_EQ(header("authorization"), "Basic " + QByteArray("me:pw").toBase64());
 }
 
-TEST_F(KubeClientTest, WritesWithTheirMethodsAndTypes)
+TEST_F(KubeClientTest, WritesWithTheGivenMethodAndType)
 {
-    const QJsonObject body{{QStringLiteral("a"), 1}};
-    const auto sent = [this] {
-        const FakeRequest& last = server.requests().back();
-        return last.method + ' ' + last.headers.value("content-type") + ' ' + last.body;
-    };
-    ASSERT_TRUE(waitFor(client().create(kNodes, body, {})).has_value());
-    EXPECT_EQ(sent(), "POST application/json {\"a\":1}");
-    ASSERT_TRUE(waitFor(client().replace(kNodes, body, {})).has_value());
-    EXPECT_EQ(sent(), "PUT application/json {\"a\":1}");
-    ASSERT_TRUE(waitFor(client().patch(kNodes, KubePatch::Merge, body, {})).has_value());
-    EXPECT_EQ(sent(), "PATCH application/merge-patch+json {\"a\":1}");
-    ASSERT_TRUE(waitFor(client().patch(kNodes, KubePatch::Strategic, body, {})).has_value());
-    EXPECT_EQ(sent(), "PATCH application/strategic-merge-patch+json {\"a\":1}");
-    ASSERT_TRUE(waitFor(client().patch(kNodes, KubePatch::Json, QJsonArray{body}, {})).has_value());
-    EXPECT_EQ(sent(), "PATCH application/json-patch+json [{\"a\":1}]");
-    ASSERT_TRUE(waitFor(client().remove(kNodes, {}, {})).has_value());
-    EXPECT_EQ(server.requests().back().method, "DELETE");
+    KubeRequest request;
+    request.method = "PATCH";
+    request.path = kNodes;
+    request.body = R"({"a":1})";
+    request.contentType = "application/merge-patch+json";
+    ASSERT_TRUE(waitFor(client().sendJson(request, {})).has_value());
+    const FakeRequest& last = server.requests().back();
+    EXPECT_EQ(last.method + ' ' + last.headers.value("content-type") + ' ' + last.body,
+              R"(PATCH application/merge-patch+json {"a":1})");
 }
 
 TEST_F(KubeClientTest, StatusesBecomeErrorsWithTheNodesName)
@@ -203,7 +195,10 @@ TEST_F(KubeClientTest, RepeatsWhatIsSafeAfter429AndNothingElse)
     EXPECT_TRUE(get(kNodes).has_value());
     EXPECT_EQ(answers, 3);
     answers = 0;
-    const auto refused = waitFor(client().create(kNodes, {{QStringLiteral("a"), 1}}, {}));
+    KubeRequest creation;
+    creation.method = "POST";
+    creation.path = kNodes;
+    const auto refused = waitFor(client().sendJson(creation, {}));
     ASSERT_FALSE(refused.has_value());
     EXPECT_EQ(refused.error().code, QStringLiteral("too-many-requests"));
     EXPECT_EQ(answers, 1);

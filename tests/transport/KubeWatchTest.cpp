@@ -131,7 +131,7 @@ TEST_F(KubeWatchTest, WhoIsGoneInThatPauseHasAskedForTheListOnly)
     start();
     ASSERT_TRUE(waitUntil([&later] { return bool(later); }));
     EXPECT_TRUE(watch->isSynced());
-    watch->stop();
+    watch.reset();
     later();
     // What had been asked for would have come before this.
     KubeRequest question;
@@ -139,8 +139,6 @@ TEST_F(KubeWatchTest, WhoIsGoneInThatPauseHasAskedForTheListOnly)
     EXPECT_TRUE(test::waitFor(sharedClient()->stream(question, {})));
     EXPECT_EQ(watches, 0);
     EXPECT_EQ(lists, 2) << "the first, and the question just now";
-    watch.reset();
-    later(); // and nobody is there any more
 }
 
 TEST_F(KubeWatchTest, ServersThatEndTheWatchAreWatchedOnWithoutAWord)
@@ -336,10 +334,10 @@ TEST_F(KubeWatchTest, AServerThatComesBackIsFreshOnlyThen)
     EXPECT_EQ(pauses, QList<int>({500, 1000, 2000}));
 }
 
-TEST_F(KubeWatchTest, StoppedIsSilent)
+TEST_F(KubeWatchTest, DeletedIsSilent)
 {
     startAndSync();
-    watch->stop();
+    watch.reset();
     ASSERT_TRUE(waitUntil([this] { return stream.isNull(); }));
     test::drainEvents();
     EXPECT_TRUE(log.isEmpty());

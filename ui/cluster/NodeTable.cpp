@@ -274,8 +274,7 @@ void addFigureColumns(std::vector<NodeColumn>& columns)
     columns.push_back(
         {.info = {.id = QStringLiteral("age"),
                   .title = QObject::tr("Last response"),
-                  .numeric = true,
-                  .ageing = true},
+                  .numeric = true},
          .text =
              [](const NodeRow& row) {
                  return row.answeredAt ? durationText(row.age) : QObject::tr("unknown");

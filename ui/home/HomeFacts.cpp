@@ -297,8 +297,7 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
     columns.push_back(
         {.info = {.id = QStringLiteral("age"),
                   .title = QObject::tr("Last response"),
-                  .numeric = true,
-                  .ageing = true},
+                  .numeric = true},
          .text =
              [](const Row& row) {
                  return row.answeredAt ? durationText(row.age) : QObject::tr("never");

@@ -161,10 +161,4 @@ QString Node::leader() const
     return m_host.consensus.leader();
 }
 
-bool Node::leads() const
-{
-    const std::lock_guard lock(m_host.mutex);
-    return m_host.consensus.leads();
-}
-
 } // namespace quorate::sandbox

@@ -33,7 +33,6 @@ public:
     [[nodiscard]] QJsonObject document() const;
     [[nodiscard]] QStringList voters() const;
     [[nodiscard]] QString leader() const;
-    [[nodiscard]] bool leads() const;
     /// Set when the process must end now; everything is on disk.
     [[nodiscard]] int exitCode() const { return m_exitCode.load(); }
 

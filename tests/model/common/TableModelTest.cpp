@@ -26,12 +26,10 @@ std::vector<Column<Row>> columns()
     columns.push_back(
         {.info = {.id = QStringLiteral("name"), .title = QStringLiteral("Name")},
          .text = [](const Row& row) { return QStringLiteral("node-%1").arg(row.id); }});
-    columns.push_back({.info = {.id = QStringLiteral("value"),
-                                .title = QStringLiteral("Value"),
-                                .numeric = true,
-                                .ageing = true},
-                       .text = [](const Row& row) { return QString::number(row.value); },
-                       .sortValue = [](const Row& row) { return QVariant(row.value); }});
+    columns.push_back(
+        {.info = {.id = QStringLiteral("value"), .title = QStringLiteral("Value"), .numeric = true},
+         .text = [](const Row& row) { return QString::number(row.value); },
+         .sortValue = [](const Row& row) { return QVariant(row.value); }});
     return columns;
 }
 

@@ -208,12 +208,11 @@ std::unique_ptr<SnapshotTableModel<NodeRow>> nodeModel()
     columns.push_back({.info = {.id = text("load"), .title = text("Load"), .numeric = true},
                        .text = [](const Row& row) { return decimalText(row.load, 2); },
                        .sortValue = [](const Row& row) { return QVariant(row.load); }});
-    columns.push_back(
-        {.info = {.id = text("age"), .title = text("Age"), .numeric = true, .ageing = true},
-         .text = [](const Row& row) { return durationText(Seconds(row.age)); },
-         .sortValue = [](const Row& row) { return QVariant(row.age); },
-         .tone = [](const Row&) { return Tone::Muted; },
-         .ageMs = [](const Row& row) { return qint64(row.age) * 1000; }});
+    columns.push_back({.info = {.id = text("age"), .title = text("Age"), .numeric = true},
+                       .text = [](const Row& row) { return durationText(Seconds(row.age)); },
+                       .sortValue = [](const Row& row) { return QVariant(row.age); },
+                       .tone = [](const Row&) { return Tone::Muted; },
+                       .ageMs = [](const Row& row) { return qint64(row.age) * 1000; }});
     return std::make_unique<SnapshotTableModel<Row>>(std::move(columns),
                                                      [](const Row& row) { return row.name; });
 }

@@ -127,7 +127,8 @@ TEST_F(StoreTest, TheEnvironmentIsWhatTheOperatorSaidLast)
 {
     const ClusterProfile profile = sampleProfile(QStringLiteral("a")); // with practice settings
     ASSERT_TRUE(m_store->clusters().saveProfile(profile));
-    EXPECT_EQ(m_store->clusters().environment(profile.id).value(), Environment::Practice);
+    EXPECT_EQ(m_store->clusters().profile(profile.id).value().file.environment,
+              Environment::Practice);
     ASSERT_TRUE(m_store->clusters().setEnvironment(profile.id, Environment::Production));
     ASSERT_TRUE(
         m_store->clusters().saveProfile(profile)); // of somebody who has not heard of it yet
@@ -135,11 +136,12 @@ TEST_F(StoreTest, TheEnvironmentIsWhatTheOperatorSaidLast)
     const auto known = m_store->clusters().profiles();
     ASSERT_TRUE(known) << describe(known.error()).english().toStdString();
     EXPECT_EQ(known->front().file.environment, Environment::Production);
-    EXPECT_EQ(m_store->clusters().environment(profile.id).value(), Environment::Production);
     ASSERT_TRUE(m_store->clusters().saveProfile(known->front()));
     EXPECT_EQ(*m_store->clusters().profiles(), *known);
     ASSERT_TRUE(m_store->clusters().removeProfile(profile.id));
-    EXPECT_EQ(m_store->clusters().environment(profile.id).value(), Environment::Untagged);
+    ASSERT_TRUE(m_store->clusters().saveProfile(profile));
+    EXPECT_EQ(m_store->clusters().profile(profile.id).value().file.environment,
+              Environment::Practice);
 }
 
 TEST_F(StoreTest, WhoAClusterIsIsNotForgottenByThoseWhoDoNotKnow)

@@ -28,7 +28,6 @@ struct ColumnInfo {
     bool numeric = false;
     TextStyle style = TextStyle::Body;
     bool shownAtFirst = true;
-    bool ageing = false;  ///< its text changes by itself as time passes
     bool stretch = false; ///< takes the room that is left
     QString toolTip{};    ///< for the header
     /// Above 0: hidden while the table is too narrow for all columns, the highest number first.

@@ -49,12 +49,6 @@ void TextLabel::setTone(Tone tone)
     apply();
 }
 
-void TextLabel::setTextStyle(TextStyle style)
-{
-    m_style = style;
-    apply();
-}
-
 void TextLabel::apply()
 {
     setFont(m_theme.font(m_style));

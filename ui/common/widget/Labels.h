@@ -15,7 +15,6 @@ public:
     TextLabel(const Theme& theme, TextStyle style, const QString& text = {},
               QWidget* parent = nullptr, Tone tone = Tone::Plain);
     void setTone(Tone tone);
-    void setTextStyle(TextStyle style);
 
 protected:
     void changeEvent(QEvent* event) override;

@@ -4,7 +4,6 @@
 #include "core/base/VisibleText.h"
 
 #include <algorithm>
-#include <span>
 
 namespace quorate::ui {
 namespace {
@@ -57,14 +56,6 @@ std::vector<PhaseGroup> phaseGroups(const std::vector<run::StepView>& steps)
         groups.back().end = at + 1;
     }
     return groups;
-}
-
-StateMark markOf(const PhaseGroup& group, const run::RunView& view)
-{
-    std::vector<run::StepState> states;
-    std::ranges::transform(std::span(view.steps).subspan(group.first, group.end - group.first),
-                           std::back_inserter(states), &run::StepView::state);
-    return markOfSteps(states, view);
 }
 
 StateMark markOfSteps(const std::vector<run::StepState>& states, const run::RunView& view)

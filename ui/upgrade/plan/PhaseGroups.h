@@ -17,7 +17,6 @@ struct PhaseGroup {
 };
 [[nodiscard]] std::vector<PhaseGroup> phaseGroups(const std::vector<run::StepView>& steps);
 /// Done only if no step of the group has failed or is still to come.
-[[nodiscard]] StateMark markOf(const PhaseGroup& group, const run::RunView& view);
 [[nodiscard]] StateMark markOfSteps(const std::vector<run::StepState>& states,
                                     const run::RunView& view);
 

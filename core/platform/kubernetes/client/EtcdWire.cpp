@@ -71,7 +71,6 @@ EtcdStatus statusIn(pbf_reader in)
         switch (in.tag_and_type()) {
         case bytesField(1): status.memberId = senderIn(in.get_message()); break;
         case bytesField(2): status.version = textField(in); break;
-        case numberField(3): status.databaseBytes = in.get_int64(); break;
         case numberField(4): status.leaderId = QString::number(in.get_uint64()); break;
         case numberField(6): status.raftTerm = in.get_uint64(); break;
         case numberField(7): status.appliedIndex = in.get_uint64(); break;

@@ -45,7 +45,6 @@ struct EtcdStatus {
     QString version;
     quint64 raftTerm = 0;
     quint64 appliedIndex = 0;
-    qint64 databaseBytes = 0;
     bool isLearner = false;
     QStringList errors; ///< alarms: "memberID:7 alarm:NOSPACE"
     bool operator==(const EtcdStatus&) const = default;

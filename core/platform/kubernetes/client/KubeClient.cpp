@@ -4,7 +4,6 @@
 #include "core/base/Retry.h"
 #include "core/platform/kubernetes/client/KubeList.h"
 
-#include <QJsonDocument>
 #include <QTimer>
 
 #include <algorithm>
@@ -17,31 +16,7 @@ constexpr Seconds kRetryAfterMax{3600};
 constexpr int kStreamsPerLane = 4; // below net::HttpClient::kConnectionsPerServer
 const RetryPolicy kBusy{0, Millis(500), Millis(10'000)};
 
-QByteArray contentTypeOf(KubePatch kind)
-{
-    switch (kind) {
-    case KubePatch::Merge: return "application/merge-patch+json";
-    case KubePatch::Strategic: return "application/strategic-merge-patch+json";
-    case KubePatch::Json: return "application/json-patch+json";
-    }
-    return {};
-}
-
-QByteArray bytesOf(const QJsonObject& object)
-{
-    return object.isEmpty() ? QByteArray() : QJsonDocument(object).toJson(QJsonDocument::Compact);
-}
-
 bool isSafe(const QByteArray& method) { return method == "GET" || method == "HEAD"; }
-
-KubeRequest makeRequest(const QByteArray& method, QString path, const QJsonObject& object)
-{
-    KubeRequest out;
-    out.method = method;
-    out.path = std::move(path);
-    out.body = bytesOf(object);
-    return out;
-}
 
 } // namespace
 
@@ -318,35 +293,10 @@ Error KubeClient::explained(const KubeAnswer& answer) const
 
 Async<QJsonObject> KubeClient::get(QString path, QUrlQuery query, std::stop_token stop)
 {
-    KubeRequest request = makeRequest("GET", std::move(path), {});
+    KubeRequest request;
+    request.path = std::move(path);
     request.query = std::move(query);
     return sendJson(std::move(request), std::move(stop));
-}
-
-Async<QJsonObject> KubeClient::create(QString path, QJsonObject object, std::stop_token stop)
-{
-    return sendJson(makeRequest("POST", std::move(path), object), std::move(stop));
-}
-
-Async<QJsonObject> KubeClient::replace(QString path, QJsonObject object, std::stop_token stop)
-{
-    return sendJson(makeRequest("PUT", std::move(path), object), std::move(stop));
-}
-
-Async<QJsonObject> KubeClient::patch(QString path, KubePatch kind, QJsonValue body,
-                                     std::stop_token stop)
-{
-    KubeRequest request = makeRequest("PATCH", std::move(path), {});
-    const QJsonDocument document =
-        body.isArray() ? QJsonDocument(body.toArray()) : QJsonDocument(body.toObject());
-    request.body = document.toJson(QJsonDocument::Compact);
-    request.contentType = contentTypeOf(kind);
-    return sendJson(std::move(request), std::move(stop));
-}
-
-Async<QJsonObject> KubeClient::remove(QString path, QJsonObject deleteOptions, std::stop_token stop)
-{
-    return sendJson(makeRequest("DELETE", std::move(path), deleteOptions), std::move(stop));
 }
 
 QString kubePath(std::initializer_list<QString> parts)

@@ -13,8 +13,6 @@
 
 namespace quorate::platform::kubernetes {
 
-enum class KubePatch { Merge, Strategic, Json };
-
 struct KubeRequest {
     QByteArray method = "GET";
     QString path; ///< "/api/v1/nodes/node-1", encoded; `kubePath` makes one
@@ -91,14 +89,6 @@ public:
     [[nodiscard]] Async<QJsonObject> sendJson(KubeRequest request, std::stop_token stop);
 
     [[nodiscard]] Async<QJsonObject> get(QString path, QUrlQuery query, std::stop_token stop);
-    [[nodiscard]] Async<QJsonObject> create(QString path, QJsonObject object, std::stop_token stop);
-    [[nodiscard]] Async<QJsonObject> replace(QString path, QJsonObject object,
-                                             std::stop_token stop);
-    /// `body` is the patch document: an object, or for KubePatch::Json a list.
-    [[nodiscard]] Async<QJsonObject> patch(QString path, KubePatch kind, QJsonValue body,
-                                           std::stop_token stop);
-    [[nodiscard]] Async<QJsonObject> remove(QString path, QJsonObject deleteOptions,
-                                            std::stop_token stop);
     /// For KubeWatch: streams on a dedicated connection (all other requests share six).
     [[nodiscard]] Async<KubeAnswer> stream(KubeRequest request, std::stop_token stop);
 

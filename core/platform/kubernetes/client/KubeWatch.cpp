@@ -49,8 +49,6 @@ void KubeWatch::start()
     openList();
 }
 
-void KubeWatch::stop() { breakOff(); }
-
 void KubeWatch::suspect(const Error& why)
 {
     breakOff();

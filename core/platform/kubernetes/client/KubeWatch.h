@@ -43,8 +43,6 @@ public:
     ~KubeWatch() override;
 
     void start();
-    /// Stops watching; the next `start` lists again.
-    void stop();
     /// Call when the server is unresponsive: marks the watch stale at once and reconnects.
     void suspect(const Error& why);
 

@@ -75,19 +75,6 @@ QStringList wordsFor(const NodeObject& node, const NodeRole& role)
 
 } // namespace
 
-QString toString(Distribution value)
-{
-    switch (value) {
-    case Distribution::Kubeadm: return QStringLiteral("kubeadm");
-    case Distribution::K3s: return QStringLiteral("k3s");
-    case Distribution::Rke2: return QStringLiteral("rke2");
-    case Distribution::Talos: return QStringLiteral("talos");
-    case Distribution::OpenShift: return QStringLiteral("openshift");
-    case Distribution::Other: return QStringLiteral("other");
-    }
-    return {};
-}
-
 Distribution distributionOf(const NodeObject& node)
 {
     const auto anyMark = [&node](const char* prefix) {

@@ -11,7 +11,6 @@
 namespace quorate::platform::kubernetes {
 
 enum class Distribution { Kubeadm, K3s, Rke2, Talos, OpenShift, Other };
-QString toString(Distribution value); ///< "kubeadm", "k3s"
 Distribution distributionOf(const NodeObject& node);
 
 enum class EtcdRole { None, Learner, Voter };
