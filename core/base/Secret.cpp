@@ -3,7 +3,6 @@
 
 #include <openssl/crypto.h>
 
-#include <algorithm>
 #include <utility>
 
 namespace quorate {
@@ -43,7 +42,9 @@ void wipeBytes(QByteArray& bytes)
         return;
     }
     char* start = bytes.data(); // must come first because it detaches
-    OPENSSL_cleanse(start, static_cast<size_t>(std::max(bytes.size(), bytes.capacity())));
+    // The capacity also counts bytes that were removed from the front.
+    OPENSSL_cleanse(start - bytes.data_ptr().freeSpaceAtBegin(),
+                    static_cast<size_t>(bytes.capacity()));
 }
 
 } // namespace quorate

@@ -157,6 +157,15 @@ TEST(SecretTest, DoesNotShareTheCallersBytes)
     EXPECT_EQ(secret.reveal(), QByteArray("hunter2"));
 }
 
+TEST(SecretTest, WipeStartsAtTheAllocationIfTheFrontWasRemoved)
+{
+    QByteArray bytes(100, 'x');
+    const char* memory = bytes.constData();
+    bytes.remove(0, 60);
+    wipeBytes(bytes);
+    EXPECT_EQ(QByteArray(memory, 100), QByteArray(100, '\0'));
+}
+
 TEST(SecretTest, WipeOverwritesTheWholeAllocation)
 {
     QByteArray bytes("hunter2 and a long tail");
