@@ -32,13 +32,24 @@ Async<bool> checkIdle(ClusterService& cluster, const RunId& due)
     });
 }
 
-procedure::Inspection findingsIn(const std::vector<procedure::CheckResult>& checks)
+procedure::Inspection findingsIn(const std::vector<procedure::CheckResult>& checks,
+                                 const std::vector<quorum::Problem>& problems)
 {
     procedure::Inspection found;
     for (const procedure::CheckResult& result : checks) {
-        if (result.blocks() || isWarning(result)) {
-            found.checks.emplace_back(result).text = findingText(result);
+        if (!result.blocks() && !isWarning(result)) {
+            continue;
         }
+        found.checks.push_back(result);
+        for (const quorum::Problem& problem : problems) {
+            if (problem.id == result.id && problem.text == result.text && result.node
+                && problem.node != result.node) {
+                found.checks.emplace_back(result).node = problem.node;
+            }
+        }
+    }
+    for (procedure::CheckResult& result : found.checks) {
+        result.text = findingText(result);
     }
     return found;
 }

@@ -10,7 +10,9 @@ namespace quorate::service {
 /// Transport error while no node responds. Checks would fail then for reasons that soon pass.
 [[nodiscard]] Async<bool> checkIdle(ClusterService& cluster, const RunId& due);
 
-/// The checks that block or warn, each with its node in its text.
-[[nodiscard]] procedure::Inspection findingsIn(const std::vector<procedure::CheckResult>& checks);
+/// The checks that block or warn, each with its node in its text. A problem that several nodes
+/// report is listed for each, so that one override covers them all.
+[[nodiscard]] procedure::Inspection findingsIn(const std::vector<procedure::CheckResult>& checks,
+                                               const std::vector<quorum::Problem>& problems);
 
 } // namespace quorate::service

@@ -159,7 +159,8 @@ Async<procedure::Inspection> RunAdmission::repeat(const RunId& id, const StartRe
             out.resolve(fail(none.error()));
             return;
         }
-        out.resolve(found.map([](const Examined& all) { return findingsIn(all.checks); }));
+        out.resolve(
+            found.map([](const Examined& all) { return findingsIn(all.checks, all.problems); }));
     });
     return out.future();
 }
@@ -230,7 +231,7 @@ void RunAdmission::runChecks(const StartRequest& request, Occasion occasion,
         }
         auto checks = procedure::runChecks(request.plan.checks, *(*status)->snapshot, context);
         if (!admissionOf(request.plan, checks).blockers.empty()) {
-            out.resolve(Examined{request.plan, package, checks});
+            out.resolve(Examined{request.plan, package, checks, now.service.problems});
             return;
         }
         // After the checks, which explain a silent node better.
@@ -246,7 +247,7 @@ void RunAdmission::runChecks(const StartRequest& request, Occasion occasion,
                 [plan, package, request, excused, problems = now.service.problems,
                  out](const Result<CheckResults>& all) {
                     out.resolve(all.map([&](const CheckResults& results) {
-                        return Examined{*plan, package, withExcused(results, excused),
+                        return Examined{*plan, package, withExcused(results, excused), problems,
                                         request.shownChecks
                                             ? excused
                                             : run::findingsNamed(excused, results, problems)};

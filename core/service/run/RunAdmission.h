@@ -35,7 +35,8 @@ private:
         procedure::Plan plan{};
         std::optional<Package> package{};
         std::vector<procedure::CheckResult> checks{}; ///< incomplete if one of them blocks
-        QStringList findings{};                       ///< what the overrides cover
+        std::vector<quorum::Problem> problems{};
+        QStringList findings{}; ///< what the overrides cover
     };
     enum class Occasion { Request, ScheduledStart };
     [[nodiscard]] Async<Examined> examine(const StartRequest& request, Occasion occasion);

@@ -2,6 +2,9 @@
 // An override covers the findings that the operator saw.
 #include "tests/integration/ctl/HostsCtl.h"
 
+#include <QDateTime>
+#include <QTimer>
+
 namespace quorate::ctltest {
 namespace {
 
@@ -72,6 +75,28 @@ TEST_F(CtlOverride, DoesNotCoverALaterAlarmEvenAfterAResume)
     call("run resume", 1);
     EXPECT_EQ(restarts(), 1);
     call("run override alarm", 0);
+    EXPECT_EQ(restarts(), 2);
+}
+
+TEST_F(CtlOverride, OfAScheduledRunCoversWhatWasSeenWhenItWasScheduled)
+{
+    hosts.write("alarms", "tls");
+    const QByteArray due =
+        QDateTime::currentDateTimeUtc().addSecs(20).toString(Qt::ISODate).toUtf8();
+    call("plan --procedure demo-restart --param stabilisation=1s -o ~/later.yaml --earliest-start "
+             + due,
+         0);
+    QTimer later;
+    QObject::connect(&later, &QTimer::timeout, [this] {
+        if (!QDir(hosts.path("home")).entryList({u"run-*.lock"_s}).isEmpty()) {
+            hosts.write("alarms", "tls hsm");
+        }
+    });
+    later.start(Millis(100));
+    EXPECT_THAT(call("upgrade --plan ~/later.yaml --yes --override alarm", 1),
+                HasSubstr("The alarm hsm is on"));
+    EXPECT_EQ(restarts(), 0);
+    call("run override alarm:hsm", 0);
     EXPECT_EQ(restarts(), 2);
 }
 
