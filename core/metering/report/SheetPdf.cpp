@@ -3,6 +3,7 @@
 
 #include "core/metering/report/SheetPages.h"
 #include "core/metering/report/UsageVerdict.h"
+#include "core/report/document/PdfTable.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -24,24 +25,17 @@ PdfColour colourOf(Severity severity)
 
 namespace {
 
-constexpr double kCellPadding = 5;
-constexpr double kRowPadding = 1.3;
-constexpr qsizetype kCellLinesMax = 3;
 constexpr std::size_t kPortraitColumns = 7;
 
 constexpr PdfFont kTitleFont{.size = 18, .isBold = true, .colour = kInk};
 constexpr PdfFont kSubtitleFont{.size = 9, .colour = kMuted};
 constexpr PdfFont kBodyFont{.size = 9, .colour = kInk};
-constexpr PdfFont kHeadFont{.size = 7.5, .isBold = true, .colour = kInk};
-constexpr PdfFont kCellFont{.size = 7.5, .colour = kInk};
-constexpr double kRowHeight = kCellFont.size * kLeading + 2 * kRowPadding;
 
 struct TableColumn {
     qsizetype at = 0; ///< in the sheet
     bool isFilled = false;
     bool isNumeric = false;
     bool hasClock = false; ///< some time is not at midnight
-    double width = 0;      ///< without padding
 };
 using TableColumns = std::vector<TableColumn>;
 
@@ -75,143 +69,38 @@ TableColumns columnsOf(const Sheet& sheet, const metering::Zone& zone)
     return columns;
 }
 
-class TableWriter {
-public:
-    TableWriter(Pages& pages, const Sheet& sheet, TableColumns columns, const metering::Zone& zone)
-        : m_pages(pages)
-        , m_sheet(sheet)
-        , m_columns(std::move(columns))
-        , m_zone(zone)
-    {
-        for (const TableColumn& column : m_columns) {
-            m_heads.append(sheet.heads[column.at].english());
+QStringList textsOf(const Sheet& sheet, std::size_t row, const TableColumns& columns,
+                    const metering::Zone& zone)
+{
+    const QLocale locale(QLocale::English, QLocale::UnitedKingdom);
+    const QVariantList cells = sheet.row(row);
+    const TextList shown = shownRow(sheet, row, zone);
+    QStringList texts;
+    for (const TableColumn& column : columns) {
+        const QVariant& cell = cells[column.at];
+        QString text = shown[column.at].english();
+        if (column.isNumeric && cell.isValid()) {
+            text = cell.typeId() == QMetaType::Double ? locale.toString(cell.toDouble(), 'f', 2)
+                                                      : locale.toString(cell.toLongLong());
+        } else if (cell.typeId() == QMetaType::QDateTime && !column.hasClock) {
+            text = text.section(u' ', 0, 0);
         }
-        measure();
-        spread();
+        texts.append(text);
     }
+    return texts;
+}
 
-    void write()
-    {
-        put(m_heads, true);
-        for (std::size_t row = 0; row < m_sheet.count; ++row) {
-            put(textsOf(row), false, inkOf(row));
-        }
+/// Highlights the rows of pools that were short of licences.
+PdfColour inkOf(const Sheet& sheet, std::size_t row)
+{
+    const qsizetype column = sheet.states.empty() ? -1 : sheet.keys.indexOf(QLatin1String("state"));
+    const QString state =
+        column < 0 ? QString() : sheet.row(row).at(column).toString().section(u' ', 0, 0);
+    if (state == toString(PoolState::Exceeded) || state == toString(PoolState::Full)) {
+        return colourOf(Severity::Critical);
     }
-
-private:
-    [[nodiscard]] QStringList textsOf(std::size_t row) const
-    {
-        const QLocale locale(QLocale::English, QLocale::UnitedKingdom);
-        const QVariantList cells = m_sheet.row(row);
-        const TextList shown = shownRow(m_sheet, row, m_zone);
-        QStringList texts;
-        for (const TableColumn& column : m_columns) {
-            const QVariant& cell = cells[column.at];
-            QString text = shown[column.at].english();
-            if (column.isNumeric && cell.isValid()) {
-                text = cell.typeId() == QMetaType::Double ? locale.toString(cell.toDouble(), 'f', 2)
-                                                          : locale.toString(cell.toLongLong());
-            } else if (cell.typeId() == QMetaType::QDateTime && !column.hasClock) {
-                text = text.section(u' ', 0, 0);
-            }
-            texts.append(text);
-        }
-        return texts;
-    }
-
-    /// Highlights the rows of pools that were short of licences.
-    [[nodiscard]] PdfColour inkOf(std::size_t row) const
-    {
-        const qsizetype column =
-            m_sheet.states.empty() ? -1 : m_sheet.keys.indexOf(QLatin1String("state"));
-        const QString state =
-            column < 0 ? QString() : m_sheet.row(row).at(column).toString().section(u' ', 0, 0);
-        if (state == toString(PoolState::Exceeded) || state == toString(PoolState::Full)) {
-            return colourOf(Severity::Critical);
-        }
-        return state == toString(PoolState::NearlyFull) ? colourOf(Severity::Warning) : kInk;
-    }
-
-    void measure()
-    {
-        constexpr std::size_t kRowsMeasured = 1000;
-        const auto widen = [this, &pdf = m_pages.pdf()](const QStringList& texts, PdfFont font) {
-            for (std::size_t at = 0; at < m_columns.size(); ++at) {
-                const double width = pdf.widthOf(pdf.printable(texts[qsizetype(at)], font), font);
-                m_columns[at].width = std::max(m_columns[at].width, width + 1);
-            }
-        };
-        widen(m_heads, kHeadFont);
-        for (std::size_t row = 0; row < std::min(m_sheet.count, kRowsMeasured); ++row) {
-            widen(textsOf(row), kCellFont);
-        }
-    }
-
-    /// Fills the page's width. If it is too narrow, only the widest columns shrink, so that one
-    /// long name does not cut off every date and number.
-    void spread()
-    {
-        std::vector<std::size_t> narrowestFirst(m_columns.size());
-        std::iota(narrowestFirst.begin(), narrowestFirst.end(), 0);
-        std::ranges::sort(narrowestFirst, {},
-                          [this](std::size_t at) { return m_columns[at].width; });
-        const auto count = double(m_columns.size());
-        double room = std::max(m_pages.width() - 2 * kCellPadding * count, 0.0);
-        std::size_t remaining = m_columns.size();
-        for (const std::size_t at : narrowestFirst) {
-            m_columns[at].width = std::min(m_columns[at].width, room / double(remaining--));
-            room -= m_columns[at].width;
-        }
-        for (TableColumn& column : m_columns) {
-            column.width += room / count;
-        }
-    }
-
-    /// Text after a number is right-aligned too, or the two would run together.
-    [[nodiscard]] bool isRight(std::size_t at) const
-    {
-        return m_columns[at].isNumeric
-               || (at > 0 && at + 1 == m_columns.size() && m_columns[at - 1].isNumeric);
-    }
-
-    void put(const QStringList& texts, bool isHead, PdfColour ink = kInk)
-    {
-        const PdfFont font{kCellFont.size, isHead, ink};
-        std::vector<QStringList> cells;
-        qsizetype lines = 1;
-        for (std::size_t at = 0; at < m_columns.size(); ++at) {
-            cells.push_back(
-                m_pages.wrap(texts[qsizetype(at)], m_columns[at].width, font, kCellLinesMax));
-            lines = std::max(lines, cells.back().size());
-        }
-        const double height = kRowHeight + double(lines - 1) * font.size * kLeading;
-        if (m_pages.makeRoom(height) && !isHead) {
-            put(m_heads, true);
-        }
-        const QRectF area(kMargin, m_pages.y(), m_pages.width(), height);
-        if (isHead) {
-            m_pages.pdf().fill(area, kShade);
-        }
-        double left = kMargin + kCellPadding;
-        for (std::size_t at = 0; at < m_columns.size(); ++at) {
-            QPointF point(left + (isRight(at) ? m_columns[at].width : 0),
-                          area.top() + 2 * kRowPadding);
-            for (const QString& line : cells[at]) {
-                m_pages.put(point, line, font, isRight(at) ? Qt::AlignRight : Qt::AlignLeft);
-                point.ry() += font.size * kLeading;
-            }
-            left += m_columns[at].width + 2 * kCellPadding;
-        }
-        m_pages.pdf().drawLine({area.bottomLeft(), area.bottomRight()}, kRulePen);
-        m_pages.advance(height);
-    }
-
-    Pages& m_pages;
-    const Sheet& m_sheet;
-    TableColumns m_columns;
-    const metering::Zone& m_zone;
-    QStringList m_heads;
-};
+    return state == toString(PoolState::NearlyFull) ? colourOf(Severity::Warning) : kInk;
+}
 
 void putTitle(Pages& pages, const Cover& cover, const metering::Zone& zone)
 {
@@ -264,12 +153,24 @@ Sheet groupedPeaks(Sheet sheet)
 void putSheet(Pages& pages, const Cover& cover, const Sheet& sheet, const TableColumns& columns,
               const metering::Zone& zone)
 {
-    constexpr double kRowsKeptWithTitle = 4;
-    if (!columns.empty()) {
-        pages.section(sheet.title == cover.title ? QString() : sheet.title.english(),
-                      kRowsKeptWithTitle * kRowHeight);
-        TableWriter(pages, sheet, columns, zone).write();
+    constexpr double kKeptWithTitle = 70;
+    if (columns.empty()) {
+        return;
     }
+    Table table{.count = sheet.count, .row = [&](std::size_t at) {
+                    return TableRow{textsOf(sheet, at, columns, zone),
+                                    {.size = kCellFont.size, .colour = inkOf(sheet, at)}};
+                }};
+    for (std::size_t at = 0; at < columns.size(); ++at) {
+        // Text after a number is right-aligned too, or the two would run together.
+        if (columns[at].isNumeric
+            || (at > 0 && at + 1 == columns.size() && columns[at - 1].isNumeric)) {
+            table.rightAligned.insert(qsizetype(at));
+        }
+        table.heads.append(sheet.heads[columns[at].at].english());
+    }
+    pages.section(sheet.title == cover.title ? QString() : sheet.title.english(), kKeptWithTitle);
+    drawTable(pages, table);
 }
 
 } // namespace

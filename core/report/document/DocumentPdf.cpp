@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/document/Document.h"
 #include "core/report/document/Pages.h"
+#include "core/report/document/PdfTable.h"
 
 #include <algorithm>
 #include <numeric>
@@ -8,19 +9,20 @@
 namespace quorate::report::doc {
 namespace {
 
+using pdf::kCellFont;
 using pdf::kGap;
 using pdf::kMargin;
 
 constexpr PdfFont kTitleFont{.size = 15, .isBold = true, .colour = pdf::kInk};
 constexpr PdfFont kBodyFont{.size = 8.5, .colour = pdf::kInk};
 constexpr PdfFont kNameFont{.size = 8.5, .colour = pdf::kMuted};
-constexpr PdfFont kCellFont{.size = 7.5, .colour = pdf::kInk};
 constexpr PdfFont kCodeFont{.size = 7, .colour = pdf::kInk, .isFixed = true};
 constexpr double kNameWidth = 104;
 constexpr double kPadding = 3;       ///< above and below a row
 constexpr double kKeptTogether = 70; ///< a taller row may be split between pages
 constexpr double kWidestShare = 1.7;
 constexpr qsizetype kTitleLinesMax = 3;
+constexpr std::size_t kRowsMeasured = 1000;
 
 constexpr PdfFont bold(PdfFont font)
 {
@@ -29,9 +31,10 @@ constexpr PdfFont bold(PdfFont font)
 }
 
 struct Cell {
-    double left = 0; ///< from the margin
+    double x = 0; ///< of the aligned edge, from the margin
     PdfFont font{};
     QStringList lines{};
+    Qt::Alignment alignment = Qt::AlignLeft;
 };
 
 /// Cells side by side. The last one's font sets the line height.
@@ -137,23 +140,35 @@ public:
             (*this)(Paragraph{u"None."_s});
             return;
         }
+        (*this)(pdf::Table{table.heads, table.rows.size(), [&table](std::size_t at) {
+                               return pdf::TableRow{table.rows[at].cells, fontOf(table.rows[at])};
+                           }});
+    }
+
+    void operator()(const pdf::Table& table)
+    {
         const std::vector<double> widths = widthsOf(table);
         const auto bandOf = [&](const QStringList& texts, PdfFont font) {
             Band band;
             double left = kPadding;
             for (const double width : widths) {
-                band.cells.push_back(
-                    cell(texts.value(std::ssize(band.cells)), left, left + width, font));
+                const qsizetype at = std::ssize(band.cells);
+                Cell& added =
+                    band.cells.emplace_back(cell(texts.value(at), left, left + width, font));
+                if (table.rightAligned.contains(at)) {
+                    added.x += width;
+                    added.alignment = Qt::AlignRight;
+                }
                 left += width + kGap;
             }
             return band;
         };
         const Band heads = bandOf(table.heads, bold(kCellFont));
         m_pages.makeRoom(heads.height() + kKeptTogether / 2);
-        for (const Row& row : table.rows) {
-            const Band band = bandOf(row.cells, fontOf(row));
-            if (m_pages.makeRoom(std::min(band.height(), kKeptTogether))
-                || &row == &table.rows.front()) {
+        for (std::size_t at = 0; at < table.count; ++at) {
+            const pdf::TableRow row = table.row(at);
+            const Band band = bandOf(row.cells, row.font);
+            if (m_pages.makeRoom(std::min(band.height(), kKeptTogether)) || at == 0) {
                 m_pages.pdf().fill({kMargin, m_pages.y(), m_pages.width(), heads.height()},
                                    pdf::kShade);
                 draw(heads);
@@ -222,7 +237,7 @@ private:
     }
 
     /// Narrow columns get what they need, and the others share the rest. The widest gets more.
-    [[nodiscard]] std::vector<double> widthsOf(const Table& table) const
+    [[nodiscard]] std::vector<double> widthsOf(const pdf::Table& table) const
     {
         std::vector<double> widths(std::size_t(table.heads.size()));
         const auto measure = [&](const QStringList& texts, PdfFont font) {
@@ -232,8 +247,9 @@ private:
             }
         };
         measure(table.heads, bold(kCellFont));
-        for (const Row& row : table.rows) {
-            measure(row.cells, fontOf(row));
+        for (std::size_t at = 0; at < std::min(table.count, kRowsMeasured); ++at) {
+            const pdf::TableRow row = table.row(at);
+            measure(row.cells, row.font);
         }
         std::vector<std::reference_wrapper<double>> narrowFirst(widths.begin(), widths.end());
         std::ranges::sort(narrowFirst, {}, [](double width) { return width; });
@@ -257,7 +273,8 @@ private:
         for (qsizetype line = 0, count = band.lineCount(); line < count; ++line) {
             m_pages.makeRoom(band.lineHeight());
             for (const Cell& each : band.cells) {
-                m_pages.put({kMargin + each.left, m_pages.y()}, each.lines.value(line), each.font);
+                m_pages.put({kMargin + each.x, m_pages.y()}, each.lines.value(line), each.font,
+                            each.alignment);
             }
             m_pages.advance(band.lineHeight());
         }
@@ -322,3 +339,8 @@ Result<QByteArray> toPdf(const Document& document)
 }
 
 } // namespace quorate::report::doc
+
+void quorate::report::pdf::drawTable(Pages& pages, const Table& table)
+{
+    doc::Typesetter{pages}(table);
+}
