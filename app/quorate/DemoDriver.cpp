@@ -244,10 +244,10 @@ bool DemoDriver::driveWizard()
         }
     }
     if (controller.page() == ui::UpgradeController::Page::Staging
-        && !controller.files().isStaged()) {
-        if (!controller.files().isStaging() && press(QStringLiteral("stagingButton"))) {
+        && !controller.staging().isStaged()) {
+        if (!controller.staging().isStaging() && press(QStringLiteral("stagingButton"))) {
             say(QStringLiteral("staging the package on every node"));
-        } else if (controller.files().isStaging() && m_picturedStep == 0) {
+        } else if (controller.staging().isStaging() && m_picturedStep == 0) {
             m_picturedStep = 1;
             picture(QStringLiteral("staging"));
         }

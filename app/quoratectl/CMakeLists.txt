@@ -38,6 +38,7 @@ quorate_library(NAME quoratectl
     commands/RunChoice.cpp
     commands/RunCommands.cpp
     commands/ServiceCommands.cpp
+    commands/StartWork.cpp
     commands/StatusCommands.cpp
     commands/StopWish.cpp
     commands/StopWish.h
@@ -49,7 +50,6 @@ quorate_library(NAME quoratectl
     commands/team/OtherRunCommands.cpp
     commands/team/TakeOverCommands.cpp
     commands/TrustCommands.cpp
-    commands/updates/DirectRuns.cpp
     commands/updates/PlanOptions.cpp
     commands/updates/UpdatesCommand.cpp
     commands/UpgradeCommands.cpp

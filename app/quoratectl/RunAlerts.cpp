@@ -3,8 +3,10 @@
 
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/UndoneWork.h"
+#include "core/base/TypedAddress.h"
 #include "core/service/alert/Alerts.h"
 #include "core/service/alert/Webhook.h"
+#include "core/service/alert/WorkAlerts.h"
 #include "core/service/plan/UpdateNotices.h"
 
 #include <QCoreApplication>
@@ -67,6 +69,17 @@ void sendTestAlert(Session& session)
     });
 }
 
+service::Need needOfCommand(const Arguments& arguments, const procedure::Work& work,
+                            const std::optional<Error>& error, const service::ClusterStatus* status)
+{
+    service::Need need = service::undoneWorkNeed(
+        work, error ? describe(*error) : Text::tr("The command's output has the reason"), status);
+    if (status == nullptr) {
+        need.clusterName = withoutPassword(arguments.value("--cluster"));
+    }
+    return need;
+}
+
 /// The alerts of one command.
 class Announcer final : public QObject {
 public:
@@ -77,35 +90,60 @@ public:
 
     void announce(const service::RunViewPtr& before, const service::RunViewPtr& now)
     {
-        m_run = now;
         alerts(now->waitsUntil && !before).announce(before, now);
-        const auto need = undoneByRun(m_session.arguments(), *now);
-        if (need && !(before && before->hasBlockedFix)) {
-            alerts().raise(*need);
+        const service::StatusPtr status = statusOf(now->cluster.id);
+        if (!status || isUnattendedWork(m_session.arguments()) // then its driver reports it
+            || (before && run::isEnded(before->phase))) {
+            return;
+        }
+        if (const auto work = service::workDoneBy(*now, *status, {})) {
+            report(now->cluster.id, *work, std::nullopt);
+        } else if (now->hasBlockedFix && m_session.arguments().command().startsWith(u"run ")) {
+            report(now->cluster.id, now->work, service::blockedFixError(now->cause));
         }
     }
 
-    /// Reports work that is left undone, or resolves the earlier reports.
+    void report(const ClusterId& cluster, const procedure::Work& work,
+                const std::optional<Error>& whyUndone)
+    {
+        service::reportWork(alerts(), statusOf(cluster).get(), work, whyUndone);
+        if (!whyUndone) { // an earlier command may have failed before it knew its cluster
+            service::reportWork(alerts(), nullptr, work, whyUndone);
+        }
+    }
+
+    /// Reports the work of a command that has ended without a driver.
     Async<bool> conclude(int code, const std::optional<Error>& error)
     {
-        // Updates that only may be security fixes are not known to be undone work.
-        if (code == kDone || (error && error->code == service::kUnclassified)) {
-            for (const QString& id : doneWorkOf(m_session)) {
-                alerts().resolve(id);
-            }
+        if (!m_session.takeWorkReport()) {
             return alerts().delivered();
         }
-        const bool hasRunAlerted =
-            m_run && (m_run->hasBlockedFix || (!error && m_run->phase != run::RunPhase::Succeeded));
-        const auto need = hasRunAlerted ? std::nullopt : undoneWorkOf(m_session, error);
-        if (!need) {
+        const Arguments& arguments = m_session.arguments();
+        const ClusterId cluster = clusterOfWork(m_session);
+        if (code != kDone
+            && (namesNothing(arguments, cluster)
+                || (error && service::isMistakeInRequest(*error)))) {
             return ready<bool>(true);
         }
-        alerts().raise(*need);
+        const service::StatusPtr status = statusOf(cluster);
+        const procedure::Work work = workOfCommand(
+            arguments, status ? m_session.services().upgrades().procedures(status->identity.system)
+                              : std::vector<procedure::Procedure>());
+        if (code == kDone) {
+            report(cluster, work, std::nullopt);
+        } else {
+            alerts().raise(needOfCommand(arguments, work, error, status.get()));
+        }
         return alerts().delivered();
     }
 
 private:
+    [[nodiscard]] service::StatusPtr statusOf(const ClusterId& id) const
+    {
+        const service::ClusterService* cluster = m_session.services().clusters().service(id);
+        return cluster != nullptr ? cluster->status() : nullptr;
+    }
+
     /// Set up on first use, so that other commands leave the keychain alone.
     service::Alerts& alerts(bool isUnattended = false)
     {
@@ -117,7 +155,6 @@ private:
     }
 
     Session& m_session;
-    service::RunViewPtr m_run;
     bool m_isSetUp = false;
 };
 
@@ -139,6 +176,7 @@ void announceRuns(Session& session)
     QObject::connect(&session.services().runs(), &service::RunService::runDriven, announcer,
                      &Announcer::announce);
     if (isUnattendedWork(session.arguments())) {
+        session.setWorkReport(std::bind_front(&Announcer::report, announcer));
         session.setLastStep(std::bind_front(&Announcer::conclude, announcer));
     }
 }
@@ -150,8 +188,9 @@ void alertWithoutStore(const Arguments& arguments, const Error& error)
         return;
     }
     const auto clock = std::make_shared<const SystemClock>();
-    service::Alert alert{.need = undoneWork(arguments, error), .key = service::uniqueAlertId()};
-    alert.need.id = service::undoneWorkId({}, arguments.command());
+    service::Alert alert{.need =
+                             needOfCommand(arguments, workOfCommand(arguments, {}), error, nullptr),
+                         .key = service::uniqueAlertId()};
     alert.need.since = clock->now();
     service::Courier courier(clock);
     deliver(courier.send(alert, settings, {}), &courier, [](const Result<bool>& sent) {

@@ -5,6 +5,7 @@
 #include "app/quoratectl/Output.h"
 #include "app/quoratectl/Progress.h"
 #include "core/service/Services.h"
+#include "core/service/work/WorkOrder.h"
 
 #include <QObject>
 
@@ -57,6 +58,9 @@ public:
     /// `end` calls it with the error of `endWith`, and exits once it has resolved.
     using LastStep = std::function<Async<bool>(int code, const std::optional<Error>& error)>;
     void setLastStep(LastStep step) { m_lastStep = std::move(step); }
+    /// Whoever takes the report raises or resolves the alert of the command's work from then on.
+    void setWorkReport(service::WorkReport report) { m_workReport = std::move(report); }
+    [[nodiscard]] service::WorkReport takeWorkReport() { return std::exchange(m_workReport, {}); }
     void end(int code);
     /// Prints the error (as JSON with --json) and ends the session.
     void endWith(const Error& error);
@@ -94,6 +98,7 @@ private:
     std::vector<service::HostReport> m_hostReports;
     Progress m_progress{m_arguments.json()};
     LastStep m_lastStep;
+    service::WorkReport m_workReport;
     std::optional<Error> m_error;
     bool m_hasDoubt = false;
     bool m_ended = false;

@@ -2,23 +2,18 @@
 #pragma once
 
 #include "app/quoratectl/Session.h"
-#include "core/service/alert/Attention.h"
 
-/// The alert of an unattended command that did not do its work.
+/// The work of an unattended command, for its alert if it ends before there is a WorkDriver.
 namespace quorate::ctl {
 
 /// Whether this is `patch`, `upgrade` or `cert renew`, with --yes and no dry run.
 [[nodiscard]] bool isUnattendedWork(const Arguments& arguments);
-/// Without an ID or a cluster. `error` is what the command ended with, if it has one.
-[[nodiscard]] service::Need undoneWork(const Arguments& arguments,
-                                       const std::optional<Error>& error);
-/// The same with them, or nullopt if the cause is a mistake in the arguments.
-[[nodiscard]] std::optional<service::Need> undoneWorkOf(Session& session,
-                                                        const std::optional<Error>& error);
-/// The blocked security fix of a run that `patch --yes` or a `run` command has finished.
-[[nodiscard]] std::optional<service::Need> undoneByRun(const Arguments& arguments,
-                                                       const run::RunView& run);
-/// The IDs of the needs that a good run of the command ends.
-[[nodiscard]] QStringList doneWorkOf(Session& session);
+/// `procedures` are those of its cluster, if that is known.
+[[nodiscard]] procedure::Work workOfCommand(const Arguments& arguments,
+                                            const std::vector<procedure::Procedure>& procedures);
+/// Empty if the command did not get far enough to know it.
+[[nodiscard]] ClusterId clusterOfWork(Session& session);
+/// Whether the arguments name a file or a cluster that does not exist.
+[[nodiscard]] bool namesNothing(const Arguments& arguments, const ClusterId& cluster);
 
 } // namespace quorate::ctl

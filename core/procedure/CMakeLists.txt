@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME procedure
   SOURCES
+    Batches.cpp
     check/Checks.cpp
     check/ChecksCluster.cpp
     check/ChecksNodes.cpp
-    Batches.cpp
     Duration.cpp
     load/Loader.cpp
     load/LoaderChecks.cpp
@@ -43,6 +43,7 @@ quorate_library(NAME procedure
     Undoing.cpp
     Values.cpp
     Words.cpp
+    Work.cpp
     yaml/Yaml.cpp
     yaml/YamlMerge.cpp
     yaml/YamlReader.cpp

@@ -130,8 +130,9 @@ struct Plan {
     QString targetPackage{};
     std::map<QString, QString> sourcePackages{}; ///< by node
     // None of the following changes the hash.
-    QString ticket{};     ///< of the change; see checkedTicket
-    QString reportedId{}; ///< the ID that the cluster itself reported; may be empty
+    std::optional<Work> work{}; ///< earlier releases stored none; read it with workOf
+    QString ticket{};           ///< of the change; see checkedTicket
+    QString reportedId{};       ///< the ID that the cluster itself reported; may be empty
     /// The cluster as the plan's author knew it, if it is known otherwise here. Its ID, name,
     /// environment and address are hashed instead of those of `cluster`.
     std::optional<ClusterIdentity> plannedFor{};

@@ -10,6 +10,7 @@
 #include "core/domain/Package.h"
 #include "core/procedure/Parts.h"
 #include "core/procedure/Values.h"
+#include "core/procedure/Work.h"
 
 #include <map>
 #include <vector>
@@ -183,6 +184,7 @@ struct Procedure {
     QString releasedFrom{};  ///< of such an ending: the parameter that gets the kept node
     ProcedureId rehearsal{}; ///< the procedure that must have tried this one; may be empty
     QString resultFrom{};    ///< the parameter that gets its result
+    Work work{};
     bool operator==(const Procedure&) const = default;
 };
 

@@ -145,6 +145,20 @@ QJsonObject incidentJson(const Incident& incident)
             {QStringLiteral("text"), sentenceOf(incident)}};
 }
 
+QJsonObject workJson(const procedure::Work& work)
+{
+    QJsonArray nodes;
+    for (const NodeId& node : work.nodes) {
+        nodes.append(node.value);
+    }
+    return {{QStringLiteral("kind"), toString(work.kind)},
+            {QStringLiteral("component"), work.component},
+            {QStringLiteral("major"), work.isMajor},
+            {QStringLiteral("from"), QJsonArray::fromStringList(work.from)},
+            {QStringLiteral("to"), work.to},
+            {QStringLiteral("nodes"), nodes}};
+}
+
 } // namespace
 
 QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimePoint now,
@@ -187,6 +201,9 @@ QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimeP
         {QStringLiteral("attention"), run::attentionJson(view.attention)},
         {QStringLiteral("moments"), arrayOf(history.moments, momentJson)},
         {QStringLiteral("incidents"), arrayOf(history.incidents, incidentJson)}};
+    if (plan.work) {
+        out[u"work"] = workJson(*plan.work);
+    }
     if (!plan.ticket.isEmpty()) {
         out[u"ticket"] = plan.ticket;
     }

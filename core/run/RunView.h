@@ -259,8 +259,8 @@ struct RunView : RunSummary {
     ProcedureId method{};
     std::map<QString, QString> parameters{};
     QStringList morePackagePaths{};
-    bool isUpgrade = false; ///< maintenance that installs a version
-    Text undo{};            ///< as in the plan
+    procedure::Work work{};
+    Text undo{}; ///< as in the plan
     std::vector<InspectionView> inspections{};
     std::vector<OverrideView> overrides{};
     std::vector<NodeId> nodesSilent{}; ///< out for this run, but no step explains their silence

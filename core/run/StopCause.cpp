@@ -25,7 +25,8 @@ StopCause stopCauseOf(const RunView& view)
         return cause;
     }
     if (line.isOfService && step->node) {
-        cause.title = (view.isUpgrade && step->phase == StepPhase::Install && !line.isOfHost
+        cause.title = (view.work.kind == procedure::WorkKind::Upgrade
+                               && step->phase == StepPhase::Install && !line.isOfHost
                            ? Text::tr("The new version does not start on %1")
                            : Text::tr("The service does not start on %1"))
                           .arg(step->node->value);

@@ -419,8 +419,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.order = procedure::orderOfTurns(plan);
     view.rollsBack = plan.rollsBack;
     view.repairs = plan.policy.repairs;
-    view.isUpgrade =
-        plan.purpose == procedure::Purpose::Maintenance && plan.installs() && !plan.isDowngrade();
+    view.work = procedure::workOf(plan);
     view.undo = plan.undo;
     addChoices(plan, view);
     addReservations(plan, state, view);

@@ -25,7 +25,6 @@ quorate_library(NAME service
     alert/CertificateNeeds.cpp
     alert/Courier.cpp
     alert/Dispatcher.cpp
-    alert/DoneWork.cpp
     alert/DueAlerts.cpp
     alert/Metrics.cpp
     alert/NodeNeeds.cpp
@@ -46,6 +45,7 @@ quorate_library(NAME service
     alert/WatchLock.cpp
     alert/WatchLock.h
     alert/Webhook.cpp
+    alert/WorkAlerts.cpp
     certificate/AddedAuthorities.cpp
     certificate/BoardLook.cpp
     certificate/ByHand.cpp
@@ -82,6 +82,7 @@ quorate_library(NAME service
     change/LastBackups.cpp
     change/LastBackups.h
     change/MemberChanges.cpp
+    change/Obstacle.cpp
     change/ProductChanges.cpp
     change/ReplicationChanges.cpp
     change/ServiceChanges.cpp
@@ -160,6 +161,7 @@ quorate_library(NAME service
     run/RunActivity.cpp
     run/RunAdmission.cpp
     run/RunBook.cpp
+    run/RunEffects.cpp
     run/RunForwarding.cpp
     run/RunService.cpp
     run/RunService.h
@@ -184,6 +186,14 @@ quorate_library(NAME service
     team/OtherRunWatch.cpp
     UsageRecorder.cpp
     UsageRecorder.h
+    work/Choice.cpp
+    work/Consents.cpp
+    work/LaterWork.cpp
+    work/Offers.cpp
+    work/Staging.cpp
+    work/Staging.h
+    work/WorkDriver.cpp
+    work/WorkDriver.h
   LINKS quorate::domain quorate::quorum quorate::platform quorate::platforms quorate::net quorate::store quorate::secret
     quorate::certificate quorate::product quorate::procedure quorate::package quorate::run quorate::runner
     quorate::simulate quorate::report quorate::log quorate::metering_store Qt6::Network

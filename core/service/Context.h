@@ -38,8 +38,8 @@ struct Context {
     /// Called with a description once a wait for something external exceeds two seconds, and with
     /// an empty string when the wait is over.
     std::function<void(const Text& what)> sayWaiting{};
-    /// Whether the cluster has an unfinished run. Set by the run service.
-    std::function<bool(const ClusterId&)> hasActiveRun{};
+    /// The cluster's unfinished run. Set by the run service.
+    std::function<std::optional<RunId>(const ClusterId&)> activeRun{};
     /// Whether a process drives that run, and it is not paused. Set by the run service.
     std::function<bool(const ClusterId&)> isRunMoving{};
     /// The node that comes back if the cluster's run is cancelled. Called only while `hasActiveRun`
@@ -53,6 +53,10 @@ struct Context {
     std::map<QString, secret::SecretPtr> givenSecrets{};
     ClusterRegistry* clusters = nullptr; ///< set by the registry
 
+    [[nodiscard]] bool hasActiveRun(const ClusterId& cluster) const
+    {
+        return activeRun && activeRun(cluster);
+    }
     [[nodiscard]] QString actor() const { return userName + QLatin1Char('@') + hostName; }
 };
 

@@ -8,12 +8,12 @@
 #include "core/service/alert/Alerts.h"
 #include "core/service/alert/Attention.h"
 #include "core/service/alert/CertificateNeeds.h"
-#include "core/service/alert/DoneWork.h"
 #include "core/service/alert/NodeNeeds.h"
 #include "core/service/alert/PoolWatch.h"
 #include "core/service/alert/Timeline.h"
 #include "core/service/alert/UpdateWatch.h"
 #include "core/service/alert/WatchLock.h"
+#include "core/service/alert/WorkAlerts.h"
 #include "core/service/certificate/CertificateServiceImpl.h"
 #include "core/service/certificate/ExchangeServiceImpl.h"
 #include "core/service/certificate/SigningRequests.h"
@@ -60,10 +60,10 @@ struct Services::Parts {
         if (cluster == nullptr || !run::isEnded(run.phase)) {
             return;
         }
-        const QString id = workDoneBy(run, *cluster->status(), cluster->platform().definition(),
-                                      updates ? updates->of(run.cluster.id) : UpdateSurvey());
-        if (!id.isEmpty()) {
-            alerts->resolve(id);
+        const StatusPtr status = cluster->status();
+        if (const auto work =
+                workDoneBy(run, *status, updates ? updates->of(run.cluster.id) : UpdateSurvey())) {
+            reportWork(*alerts, status.get(), *work, std::nullopt);
         }
     }
 

@@ -35,4 +35,5 @@ quorate_library(NAME system
     Settings.cpp
     StandardProcedures.cpp
     Tasks.cpp
+    WorkKinds.cpp
   LINKS quorate::procedure)

@@ -4,6 +4,7 @@
 #include "core/base/PlainFile.h"
 #include "core/procedure/yaml/Yaml.h"
 #include "core/system/StandardProcedures.h"
+#include "core/system/WorkKinds.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -168,6 +169,13 @@ Procedures parseProcedures(const Definition& definition, std::vector<Error>* err
     for (auto& [id, read] : standardProcedures(definition, taken, errors)) {
         add(id, std::move(read));
     }
+    std::vector<procedure::Procedure*> valid;
+    for (Result<procedure::Procedure>& read : procedures) {
+        if (read) {
+            valid.push_back(&*read);
+        }
+    }
+    assignWork(definition, valid);
     return procedures;
 }
 

@@ -7,6 +7,7 @@
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/yaml/YamlMerge.h"
 #include "core/procedure/yaml/YamlReader.h"
+#include "core/system/WorkKinds.h"
 
 #include <algorithm>
 
@@ -147,6 +148,9 @@ public:
         auto read = procedure::procedureFrom(
             m_root, m_definition.sha256 + standardText() + m_name.toUtf8(), m_report.fileName,
             [this](const QString&) { return &m_definition; }, errors);
+        if (read) {
+            read->work.kind = kindOfStandard(m_base).value_or(read->work.kind);
+        }
         if (read && read->title.english().contains(word("{system}"))) {
             read->title = read->title.with(word("system"), m_definition.title);
         }

@@ -188,6 +188,8 @@ SQL
   expect_output 'Every write since [0-9-]+ [0-9:]+ UTC is lost'
   expect_output 'with ALTER SYSTEM are reverted'
   [[ $* != *synchronous-writes* ]] || expect_output 'Strict synchronous mode would block all writes'
+  exits 1 ctl recover patroni-major-rollback "${outage[@]}" --yes "$@"
+  expect_output 'Warning writes-lost has not been accepted'
   roll_back --accept writes-lost "$@"
   lab verdict --outage 600 || true
   expect_no_match "two primaries" 'two primaries' lab/load.log

@@ -192,7 +192,7 @@ case_tarball() {
 # A finished upgrade goes back, the primary last.
 case_patroni() {
   needs_old_versions
-  local debs order
+  local debs order secured_file='/var/lib/quorate/secured/patroni/*/configuration/etc/patroni/config.yml'
   start_lab 3 patroni
   connect patroni
   former=$(versions)
@@ -201,6 +201,11 @@ case_patroni() {
   lab load
   ctl upgrade --plan plan.yaml --yes
   upgrade=$(run_json | jq -r .id) order="$third $(followers | grep -vx "$third") $(lab leader)"
+  # As after a colleague's major upgrade of PostgreSQL, of which this computer has no run.
+  on "$third" "sed -i 's|data_dir: .*|&-gone|' $secured_file"
+  refused checks-failed run rollback --yes
+  expect_output 'restore the data folder .*-gone'
+  on "$third" "sed -i 's|-gone$||' $secured_file"
   ctl run rollback --yes
   expect_rolled_back "$order"
   expect_unharmed 2 # a switchover restarts the old primary, and may restart a replica at the same time

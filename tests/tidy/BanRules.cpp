@@ -100,6 +100,9 @@ const std::vector<Ban>& seamBans()
              return source.folder() == QStringLiteral("core/run")
                     || source.folder() == QStringLiteral("core/quorum");
          }},
+        {"run-start", R"(\bStartRequest\b|[rR]uns(\(\))?(\.|->)start\()",
+         "it would go round the one sequence of planning, consent and alert: use WorkDriver",
+         Reading::Code, inProgramOutside("core/service/work/WorkDriver.")},
         {"singleton",
          R"((?<!QCoreApplication::)(?<!QApplication::)(?<!QGuiApplication::)\binstance\(\))",
          "no singletons: pass it to the constructor", Reading::Code, inProgram},

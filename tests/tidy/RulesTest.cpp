@@ -253,6 +253,8 @@ INSTANTIATE_TEST_SUITE_P(
         Planted{"notification", "app/quorate/A.cpp", "m_tray.showMessage(title, view->sentence);"},
         Planted{"dialog-facade", "ui/shell/A.cpp", "QMessageBox::warning(a, b, c);"},
         Planted{"dialog-facade", "app/quorate/A.cpp", "auto f = QFileDialog::getOpenFileName();"},
+        Planted{"run-start", "ui/shell/A.cpp", "service::StartRequest request;"},
+        Planted{"run-start", "app/quoratectl/A.cpp", "session.services().runs().start({});"},
         Planted{"singleton", "core/run/A.cpp", "Registry::instance().add(a);"},
         Planted{"ssl-errors", "core/net/A.cpp", "reply->ignoreSslErrors();"},
         Planted{"ssl-errors", "core/net/A.cpp",

@@ -82,7 +82,7 @@ constexpr NoText kNoTexts[] = {
     {"", "^(cut off|not ready|not serving|rule broken|out of reach|licence log|table of "
          "events|control plane)$"},
     {"^core/(run/Machine|service/run/Runner)", "^%1, (run|home) %2$"},
-    {"^core/service/alert/DoneWork", "^cert renew$"},
+    {"^core/service/alert/WorkAlerts", "^cert renew$"},
     {"^core/service/team/OtherRunWatch", "^, home $"},
     {"^core/(certificate/X509|procedure/(Paths|load/LoaderSteps))",
      R"(^(\(no name\)|, one minor at a time|start-service stop-service)$)"},

@@ -6,6 +6,7 @@
 #include "core/service/certificate/HostExchange.h"
 #include "core/service/certificate/ImportParts.h"
 #include "ui/certificates/Intake.h"
+#include "ui/cluster/CheckFindings.h"
 
 #include <algorithm>
 
@@ -273,20 +274,36 @@ void ExchangeController::apply()
     }
 }
 
-void ExchangeController::startRun()
+void ExchangeController::startRun(std::vector<QString> accepted)
 {
-    service::StartRequest start;
-    start.startedBy = m_context.userName;
-    start.consented = true; // the verdict has shown the plan's impact and warnings
-    std::ranges::transform(m_preview->onHosts->plan->warnings,
-                           std::back_inserter(start.acceptedWarnings), &procedure::PlanWarning::id);
+    // The verdict has listed these, and the dialog has demanded the name where it is needed.
+    for (const service::Consent& shown : service::admissionOf(*m_preview->onHosts->plan).consents) {
+        accepted.push_back(shown.id);
+    }
+    const auto lacking = std::make_shared<std::vector<service::Consent>>();
+    const service::Answers answers{.channel = service::Channel::Window,
+                                   .startedBy = m_context.userName,
+                                   .acceptedWarnings = accepted,
+                                   .consented = true,
+                                   .isNamed = true,
+                                   .onUnaccepted = [lacking](const auto& all) { *lacking = all; }};
+    const auto retry = [self = QPointer(this), accepted](const QStringList& ids) {
+        std::vector<QString> more = accepted;
+        std::ranges::copy(ids, std::back_inserter(more));
+        if (self && self->canApply()) {
+            self->startRun(more);
+        }
+    };
     m_error.reset();
     set(Phase::Applying);
-    deliver(m_exchanges.startRun(wish(), m_preview->differences, start), this,
-            [this](const Result<RunId>& run) {
+    deliver(m_exchanges.startRun(wish(), m_preview->differences, answers), this,
+            [this, lacking, retry](const Result<RunId>& run) {
                 if (run) {
                     m_run = *run;
                     followRun(*run);
+                } else if (!lacking->empty()) {
+                    set(Phase::Rehearsed);
+                    askAcceptance(m_context.dialogs, *lacking, retry);
                 } else {
                     rehearse();
                     m_error = run.error();

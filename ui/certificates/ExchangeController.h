@@ -78,7 +78,7 @@ Q_SIGNALS:
 private:
     void take(Result<certificate::Inputs> inputs);
     void rehearse();
-    void startRun();
+    void startRun(std::vector<QString> accepted = {}); ///< beside the warnings of the plan
     [[nodiscard]] Error explained(const Error& error) const;
     [[nodiscard]] service::ExchangeWish wish() const;
     /// After a replacement, takes each endpoint's problems from the latest scan.

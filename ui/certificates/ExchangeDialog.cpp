@@ -8,6 +8,7 @@
 #include "core/service/certificate/ImportVerdict.h"
 #include "core/service/cluster/ClusterRegistry.h"
 #include "core/service/cluster/Environments.h"
+#include "core/service/work/Consents.h"
 #include "ui/certificates/Authorities.h"
 #include "ui/certificates/ImportFacts.h"
 #include "ui/certificates/InputList.h"
@@ -296,8 +297,10 @@ QString ExchangeDialog::nameToType() const
 {
     const ClusterIdentity identity = identityIn(m_context, m_work.cluster());
     const auto onHosts = m_work.preview() ? m_work.preview()->onHosts : nullptr;
-    const bool isRisky = service::countsAsProduction(identity.environment)
-                         || (onHosts && onHosts->plan && onHosts->plan->cutsUsersOff);
+    const bool isRisky = !service::whyNamed(service::Channel::Window, identity.environment,
+                                            {procedure::WorkKind::ReplaceCertificates},
+                                            onHosts && onHosts->plan && onHosts->plan->cutsUsersOff)
+                              .isEmpty();
     return isRisky && m_work.canApply() && !m_work.isByHand() ? identity.name : QString();
 }
 

@@ -41,4 +41,20 @@ void askOverrides(Dialogs& dialogs, const service::CheckResults& checks,
     });
 }
 
+void askAcceptance(Dialogs& dialogs, const std::vector<service::Consent>& warnings,
+                   const std::function<void(const QStringList&)>& retry)
+{
+    Confirmation question{.title = Text::tr("Accept each warning to continue.").translated(),
+                          .action = Text::tr("Start run").translated(),
+                          .destructive = true};
+    for (const service::Consent& warning : warnings) {
+        question.consents.push_back({warning.id, warning.text.translated()});
+    }
+    dialogs.askConfirmation(question, [retry](bool yes, const QStringList& accepted) {
+        if (yes) {
+            retry(accepted);
+        }
+    });
+}
+
 } // namespace quorate::ui

@@ -3,7 +3,6 @@
 
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/cluster/ClusterRegistry.h"
-#include "core/service/cluster/Environments.h"
 #include "ui/cluster/CheckFindings.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Notices.h"
@@ -26,21 +25,30 @@ void startRecovery(const UiContext& context, NoticeBar& progress, RecoveryQuesti
     };
     const Text checking = Text::tr("Checking the nodes before the run starts");
     say(checking);
-    question.request.start.startedBy = context.userName;
+    question.request.answers.startedBy = context.userName;
     question.request.onUpload = [say, checking](const platform::StagingProgress& upload) {
         say(upload.bytesDone == upload.bytesTotal
                 ? checking
                 : Text::tr("Uploading the backup to %1").arg(upload.node.value));
     };
     const auto checks = std::make_shared<service::CheckResults>();
-    question.request.start.onChecked = [checks](const service::CheckResults& found) {
+    question.request.answers.onChecked = [checks](const service::CheckResults& found) {
         *checks = found;
+    };
+    const auto lacking = std::make_shared<std::vector<service::Consent>>();
+    question.request.answers.onUnaccepted = [lacking](const auto& found) { *lacking = found; };
+    const auto accept = [&context, bar = QPointer(&progress), question](const QStringList& ids) {
+        RecoveryQuestion again = question;
+        std::ranges::copy(ids, std::back_inserter(again.request.answers.acceptedWarnings));
+        if (bar) {
+            startRecovery(context, *bar, again);
+        }
     };
     const auto retry = [&context, bar = QPointer(&progress), question,
                         checks](const QStringList& overrides) {
         RecoveryQuestion again = question;
-        again.request.start.overrides += overrides;
-        auto& shown = again.request.start.shownChecks;
+        again.request.answers.overrides += overrides;
+        auto& shown = again.request.answers.shownChecks;
         shown = shown.value_or(service::CheckResults());
         shown->insert(shown->end(), checks->begin(), checks->end());
         if (bar) {
@@ -49,12 +57,15 @@ void startRecovery(const UiContext& context, NoticeBar& progress, RecoveryQuesti
     };
     const service::Recovery recovery{*cluster, context.upgrades, context.runs};
     deliver(recovery.start(question.request, context.clock.now()), &progress,
-            [&context, say, checks, retry, started = question.started](const Result<RunId>& run) {
+            [&context, say, checks, retry, lacking, accept,
+             started = question.started](const Result<RunId>& run) {
                 say({});
                 if (run) {
                     started(*run);
                 } else if (!service::checksAllow(*checks)) {
                     askOverrides(context.dialogs, *checks, retry);
+                } else if (!lacking->empty()) {
+                    askAcceptance(context.dialogs, *lacking, accept);
                 } else {
                     context.dialogs.showError(run.error(), [] {});
                 }
@@ -89,7 +100,10 @@ void askRecovery(const UiContext& context, NoticeBar& progress, const RecoveryQu
         return;
     }
     const service::Recovery recovery{*cluster, context.upgrades, context.runs};
-    const auto shown = recovery.preview(question.request, context.clock.now());
+    RecoveryQuestion confirmed = question;
+    service::Answers& answers = confirmed.request.answers;
+    answers.channel = service::Channel::Window;
+    const auto shown = recovery.preview(confirmed.request, context.clock.now());
     if (!shown) {
         context.dialogs.showError(shown.error(), [] {});
         return;
@@ -98,23 +112,20 @@ void askRecovery(const UiContext& context, NoticeBar& progress, const RecoveryQu
         askWhetherOff(context, progress, question, shown->missing.first());
         return;
     }
-    RecoveryQuestion confirmed = question;
-    confirmed.request.typedName =
-        shown->needsTypedName
-                || service::countsAsProduction(cluster->status()->identity.environment)
-            ? cluster->status()->identity.name
-            : QString();
-    context.dialogs.confirm({.title = shown->title.translated(),
-                             .action = question.action,
-                             .consequence = shown->consequence.translated(),
-                             .typedName = confirmed.request.typedName,
-                             .destructive = !shown->risks.isEmpty(),
-                             .risks = translated(shown->risks)},
-                            [&context, bar = QPointer(&progress), confirmed](bool yes) {
-                                if (yes && bar) {
-                                    startRecovery(context, *bar, confirmed);
-                                }
-                            });
+    answers.consented = true;
+    answers.isNamed = !shown->whyNamed.isEmpty(); // the dialog demands it
+    context.dialogs.confirm(
+        {.title = shown->title.translated(),
+         .action = question.action,
+         .consequence = shown->consequence.translated(),
+         .typedName = answers.isNamed ? cluster->status()->identity.name : QString(),
+         .destructive = !shown->risks.isEmpty(),
+         .risks = translated(shown->risks)},
+        [&context, bar = QPointer(&progress), confirmed](bool yes) {
+            if (yes && bar) {
+                startRecovery(context, *bar, confirmed);
+            }
+        });
 }
 
 } // namespace quorate::ui

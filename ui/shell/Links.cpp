@@ -77,8 +77,8 @@ void Links::followLink(const QString& target)
     } else if (target.startsWith(QLatin1String("kept:")) && m_actions.cluster() != nullptr) {
         m_window.showPaneOfSome(QStringLiteral("upgradePane"));
         m_window.upgradePane().startEnding(target.endsWith(u"finish")
-                                               ? service::KeptEnding::Finish
-                                               : service::KeptEnding::RollBack);
+                                               ? procedure::WorkKind::Finish
+                                               : procedure::WorkKind::RollBack);
     } else if (target.startsWith(QLatin1String("reinitialise:"))) {
         followLink(QStringLiteral("members"));
         m_window.findChild<MembersPage*>()->reinitialise(NodeId{target.section(u':', 1)});

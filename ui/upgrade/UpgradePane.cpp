@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/UpgradePane.h"
 
+#include "core/service/run/KeptEndings.h"
 #include "core/service/run/Rollback.h"
 #include "core/service/task/ClusterTasks.h"
 #include "ui/cluster/Practice.h"
@@ -80,7 +81,7 @@ bool UpgradePane::isStaging() const
 {
     return std::ranges::any_of(m_kept, [](const auto& kept) {
         return kept.second.wizard != nullptr
-               && kept.second.wizard->controller().files().isStaging();
+               && kept.second.wizard->controller().staging().isStaging();
     });
 }
 
@@ -211,7 +212,7 @@ void UpgradePane::startRestart()
     }
 }
 
-void UpgradePane::startEnding(service::KeptEnding ending)
+void UpgradePane::startEnding(procedure::WorkKind ending)
 {
     const auto request = service::endingRequest(m_context.runs, m_context.upgrades,
                                                 cluster()->status()->identity, ending);
@@ -240,13 +241,13 @@ void UpgradePane::showMainPage()
     }
 }
 
-void UpgradePane::startOffer(const UpgradeOffer& offer)
+void UpgradePane::startOffer(const service::WorkOffer& offer)
 {
-    if (offer.ending) {
-        startEnding(*offer.ending);
+    if (offer.work.releasesKeptNode()) {
+        startEnding(offer.work.kind);
         return;
     }
-    UpgradeController* choices = startMethod(offer.procedure, offer.nodes);
+    UpgradeController* choices = startMethod(offer.procedure, offer.work.nodes);
     if (choices == nullptr) {
         return;
     }
@@ -262,8 +263,8 @@ void UpgradePane::startOffer(const UpgradeOffer& offer)
                 });
         return;
     }
-    if (!offer.version.isEmpty()) {
-        choices->setParameter(QStringLiteral("version"), offer.version);
+    if (!offer.work.to.isEmpty()) {
+        choices->setParameter(QStringLiteral("version"), offer.work.to);
     }
     advanceToPlan(*choices);
 }
@@ -325,7 +326,7 @@ void UpgradePane::offerPackage(const QString& path)
 
 void UpgradePane::offerPlan(const procedure::Plan& plan)
 {
-    if (wizard() != nullptr && wizard()->controller().files().isStaging()) {
+    if (wizard() != nullptr && wizard()->controller().staging().isStaging()) {
         m_context.dialogs.showMessage(
             {.tone = Tone::Plain,
              .title = tr("A package is being staged"),

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/service/plan/UpgradeService.h"
-#include "core/service/run/KeptEndings.h"
+#include "core/service/work/Offers.h"
 #include "ui/cluster/Pane.h"
 
 #include <map>
@@ -16,7 +16,6 @@ class StartPage;
 class UpdatesPage;
 class UpgradeController;
 class UpgradeWizard;
-struct UpgradeOffer;
 
 /// Packages & upgrade: staged packages and past runs, the wizard, and the view of an active run.
 /// Each cluster has its own wizard, which keeps its input and continues staging while another
@@ -31,7 +30,7 @@ public:
     void startWizard();
     /// Opens the wizard at the options of this method. Null if other work is shown instead.
     UpgradeController* startMethod(const ProcedureId& method, const std::vector<NodeId>& nodes);
-    void startEnding(service::KeptEnding ending); ///< at its plan
+    void startEnding(procedure::WorkKind ending); ///< at its plan
     void startRestart();                          ///< of all nodes, at its plan
     void showUpdates();                           ///< of each host
     void showMainPage() override;
@@ -67,7 +66,7 @@ private:
     void showOtherRun(const RunId& id);
     void forgetGone();
     void startRollback();
-    void startOffer(const UpgradeOffer& offer);
+    void startOffer(const service::WorkOffer& offer);
     void openWizard(const std::optional<service::PlanRequest>& preset = {});
     void openAtPlan(const service::PlanRequest& preset);
     void closeWizard(const ClusterId& id);

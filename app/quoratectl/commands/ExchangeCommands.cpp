@@ -5,6 +5,7 @@
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "app/quoratectl/commands/Follow.h"
 #include "app/quoratectl/commands/PlanFile.h"
+#include "app/quoratectl/commands/StartWork.h"
 #include "core/certificate/Files.h"
 #include "core/service/certificate/HostExchange.h"
 #include "core/service/certificate/ImportVerdict.h"
@@ -275,11 +276,10 @@ void apply(Session& session, const ExchangeWish& wish, const ExchangePreview& pr
     }
     if (preview.onHosts) {
         if (hasConsent(session, Text::tr("Replace these files?"))) {
-            service::StartRequest start = startRequestOf(session, {});
-            start.consented = true;
-            session.whenReady<RunId>(
-                session.services().exchanges().startRun(wish, preview.differences, start),
-                [&session](const RunId& id) { followRun(session, id, From::Start); });
+            service::ClusterService& cluster = *session.services().clusters().service(wish.cluster);
+            followStart(session, cluster,
+                        session.services().exchanges().startRun(wish, preview.differences,
+                                                                answersOf(session, cluster)));
         }
         return;
     }

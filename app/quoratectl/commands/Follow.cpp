@@ -76,14 +76,9 @@ Shown shownOf(const run::RunView& view)
 
 void printEndings(Session& session, const run::RunView& view)
 {
-    for (const procedure::Procedure& each :
-         session.services().upgrades().procedures(view.cluster.system)) {
-        if (each.id == view.method && !each.keptFrom.isEmpty()
-            && view.phase == run::RunPhase::Succeeded
-            && service::canRollBack(session.services().runs(), session.services().upgrades(),
-                                    view)) {
-            print(keptEndingsText());
-        }
+    if (view.work.isMajor && view.phase == run::RunPhase::Succeeded
+        && service::canRollBack(session.services().runs(), session.services().upgrades(), view)) {
+        print(keptEndingsText());
     }
 }
 

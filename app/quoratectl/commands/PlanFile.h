@@ -21,16 +21,7 @@ inline const OptionSpec kStartOption{
 
 void printPlanWarnings(const procedure::Plan& plan);
 
-/// Summarises the plan, and asks unless --yes is given. Ends the session if it returns false.
-[[nodiscard]] bool isPlanConfirmed(Session& session, const procedure::Plan& plan);
-/// Starts and follows its run.
-void startPlan(Session& session, const procedure::Plan& plan, const Sequel& sequel = {});
-/// Both of these.
-void confirmPlan(Session& session, const procedure::Plan& plan);
-
 /// The values of --param.
 [[nodiscard]] Result<std::map<QString, QString>> parametersOf(const Arguments& arguments);
-/// With what the options confirm, accept and override.
-[[nodiscard]] service::StartRequest startRequestOf(Session& session, const procedure::Plan& plan);
 
 } // namespace quorate::ctl

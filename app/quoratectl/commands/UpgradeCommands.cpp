@@ -5,20 +5,9 @@
 #include "app/quoratectl/commands/PackageOptions.h"
 #include "app/quoratectl/commands/PlanFile.h"
 #include "app/quoratectl/commands/RunChoice.h"
-#include "app/quoratectl/commands/updates/DirectRuns.h"
-#include "app/quoratectl/commands/updates/UpdatesCommand.h"
-#include "core/domain/ClusterSize.h"
-#include "core/domain/Hooks.h"
-#include "core/procedure/Duration.h"
-#include "core/procedure/NodeTargets.h"
-#include "core/procedure/plan/PlanSummary.h"
-#include "core/procedure/plan/PlannedUpdates.h"
+#include "app/quoratectl/commands/StartWork.h"
 #include "core/procedure/plan/Planner.h"
-#include "core/service/cluster/CheckVerdict.h"
-#include "core/service/cluster/Environments.h"
-#include "core/service/cluster/KnownClusters.h"
 #include "core/service/plan/SavedPlan.h"
-#include "core/service/run/KeptEndings.h"
 #include "core/service/run/Rollback.h"
 
 #include <QDir>
@@ -28,32 +17,7 @@
 namespace quorate::ctl {
 namespace {
 
-/// A failed warning check is only printed, because scripts must keep working.
-void sayAdmitted(const service::Admission& admission, const QStringList& known,
-                 const std::vector<procedure::CheckSpec>& repeatedLater)
-{
-    for (const service::Consent& consent : admission.consents) {
-        if (consent.kind == service::Consent::Kind::Check && !known.contains(consent.id)) {
-            printError(Text::tr("Warning %1: %2").arg(consent.id, consent.text));
-            if (std::ranges::count(repeatedLater, consent.id, &procedure::CheckSpec::id) > 0) {
-                printError(Text::tr("The run will stop at this warning. Fix its cause before the "
-                                    "start, or schedule the run with --accept %1.")
-                               .arg(consent.id));
-            }
-        }
-    }
-    for (const Text& notice : admission.notices) {
-        printError(Text::tr("Note: %1").arg(notice));
-    }
-}
-
-bool isNameConfirmed(Session& session, const ClusterIdentity& cluster)
-{
-    const QString typed = session.arguments().value("--confirm");
-    const auto* known = session.services().clusters().service(cluster.id);
-    return typed == cluster.name
-           || (known != nullptr && service::isNameOf(known->clusterFile(), typed));
-}
+using procedure::WorkKind;
 
 void startAdopted(Session& session, Result<procedure::Plan> plan)
 {
@@ -80,10 +44,51 @@ void startAdopted(Session& session, Result<procedure::Plan> plan)
                       .arg(plan->plannedFor->name, plan->cluster.name));
         }
     }
-    startPlan(session, *plan);
+    doWork(session, {.plan = *std::move(plan)}, [](const service::WorkDriver&) { return true; });
 }
 
-void finishUpgrade(Session& session);
+void finishUpgrade(Session& session)
+{
+    for (const char* option : {"--to", "--package", "--plan", "--procedure", "--rehearse"}) {
+        if (session.arguments().has(option)) {
+            session.endWith(
+                usage(Text::tr("--finish cannot be combined with %1").arg(QLatin1String(option))));
+            return;
+        }
+    }
+    withPlanRequest(session, [&session](const service::PlanRequest& request) {
+        doWork(session, {.kind = WorkKind::Finish,
+                         .request = request,
+                         .checksFirst = !session.arguments().has("--yes")});
+    });
+}
+
+void upgradeDirectly(Session& session)
+{
+    const bool usesRepository = session.arguments().has("--to");
+    if (!usesRepository && !session.arguments().has("--package")) {
+        session.endWith(
+            usage(Text::tr("upgrade needs --plan FILE, --to VERSION or --package FILE")));
+        return;
+    }
+    session.progress().announce(
+        usesRepository ? Text::tr("Refreshing the package indexes and creating the plan")
+                       : Text::tr("Creating the plan"));
+    const auto upgrade = [&session](const service::PlanRequest& request) {
+        doWork(session, {.kind = request.rehearses ? WorkKind::Rehearse : WorkKind::Upgrade,
+                         .request = request,
+                         .stagesPackage = true});
+    };
+    withPlanRequest(session, upgrade, upgradeRequestOf);
+}
+
+void patchHosts(Session& session)
+{
+    session.progress().announce(Text::tr("Refreshing the package indexes and creating the plan"));
+    withPlanRequest(session, [&session](const service::PlanRequest& request) {
+        doWork(session, {.kind = WorkKind::Patch, .request = request});
+    });
+}
 
 void startUpgrade(Session& session)
 {
@@ -123,57 +128,6 @@ void startUpgrade(Session& session)
     });
 }
 
-/// The preview has the notes of the checks, such as the files that will be reverted.
-void confirmWithNotes(Session& session, const service::PlanRequest& request,
-                      const procedure::Plan& plan)
-{
-    using Checks = std::vector<procedure::CheckResult>;
-    if (session.arguments().has("--yes")) {
-        confirmPlan(session, plan);
-        return;
-    }
-    deliver(session.services().upgrades().check(request), &session,
-            [&session, plan](const Result<Checks>& checks) {
-                const auto found =
-                    service::checkFindings(checks.value_or(Checks()), Severity::Warning);
-                for (const Text& note :
-                     checks ? found.risks + found.notices : TextList{checks.error().message}) {
-                    printError(Text::tr("Note: %1").arg(note));
-                }
-                if (checks && !service::checksAllow(*checks)) {
-                    printError(service::checksSummary(*checks));
-                }
-                confirmPlan(session, plan);
-            });
-}
-
-void finishUpgrade(Session& session)
-{
-    for (const char* option : {"--to", "--package", "--plan", "--procedure", "--rehearse"}) {
-        if (session.arguments().has(option)) {
-            session.endWith(
-                usage(Text::tr("--finish cannot be combined with %1").arg(QLatin1String(option))));
-            return;
-        }
-    }
-    withPlanRequest(session, [&session](service::PlanRequest request) {
-        const auto ending = service::endingRequest(
-            session.services().runs(), session.services().upgrades(),
-            session.services().clusters().service(request.cluster)->status()->identity,
-            service::KeptEnding::Finish);
-        if (!ending) {
-            session.endWith(ending.error());
-            return;
-        }
-        request.procedure = ending->procedure;
-        request.ticket = request.ticket.isEmpty() ? ending->ticket : request.ticket;
-        session.whenReady<procedure::Plan>(session.services().upgrades().plan(request),
-                                           [&session, request](const procedure::Plan& plan) {
-                                               confirmWithNotes(session, request, plan);
-                                           });
-    });
-}
-
 void planRollback(Session& session)
 {
     const bool isDirect = session.arguments().command() == u"rollback";
@@ -209,10 +163,9 @@ void planRollback(Session& session)
     const auto plan = [&session, request](std::optional<Package> package) {
         service::PlanRequest asked = *request;
         asked.package = std::move(package);
-        session.whenReady<procedure::Plan>(session.services().upgrades().plan(asked),
-                                           [&session, asked](const procedure::Plan& made) {
-                                               confirmWithNotes(session, asked, made);
-                                           });
+        doWork(session, {.kind = WorkKind::RollBack,
+                         .request = asked,
+                         .checksFirst = !session.arguments().has("--yes")});
     };
     if (session.arguments().has("--package")) {
         session.whenReady<Package>(
@@ -232,119 +185,6 @@ void rollBackRun(Session& session)
 }
 
 } // namespace
-
-void startPlan(Session& session, const procedure::Plan& plan, const Sequel& sequel)
-{
-    if (service::countsAsProduction(plan.cluster.environment)
-        && !isNameConfirmed(session, plan.cluster)
-        && service::endsKeeping(session.services().upgrades(), plan)) {
-        session.endWith(
-            usage(Text::tr("In production, this must be confirmed with the cluster's name"),
-                  Text::tr("Confirm with --confirm %1").arg(plan.cluster.name)));
-        return;
-    }
-    if (plan.purpose == procedure::Purpose::Restore && !isNameConfirmed(session, plan.cluster)) {
-        session.endWith(usage(Text::tr("A restore must be confirmed with the cluster's name"),
-                              Text::tr("Confirm with --confirm %1").arg(plan.cluster.name)));
-        return;
-    }
-    if (auto* cluster = session.services().clusters().service(plan.cluster.id)) {
-        cluster->setForeground(false); // the run has polls of its own
-    }
-    session.progress().announce(Text::tr("Checking the cluster and simulating the plan"));
-    session.whenReady<RunId>(
-        session.services().runs().start(startRequestOf(session, plan)),
-        [&session, plan, sequel](const RunId& id) {
-            const service::RunViewPtr view = session.services().runs().view(id);
-            if (const Text notice = view ? service::rewordingNotice(plan, view->planHash) : Text();
-                !notice.isEmpty()) {
-                printError(Text::tr("Note: %1").arg(notice));
-            }
-            followRun(session, id, From::Start, sequel);
-        });
-}
-
-void printPlanWarnings(const procedure::Plan& plan)
-{
-    for (const procedure::PlanWarning& warning : plan.warnings) {
-        print((warning.severity == Severity::Info ? Text::tr("  note %1: %2")
-                                                  : Text::tr("  warning %1: %2"))
-                  .arg(warning.id, warning.text));
-    }
-    QMap<QString, QStringList> hooks;
-    for (const procedure::PlanStep& step : plan.steps) {
-        if (step.node && isHook(step.act) && hookId(*commandIn(step.act)) != kAllHooks) {
-            hooks[hookId(*commandIn(step.act))].append(step.node->value);
-        }
-    }
-    for (auto hook = hooks.begin(); hook != hooks.end(); ++hook) {
-        hook->removeDuplicates();
-        print(Text::tr("  hook %1: on %2").arg(hook.key(), nodeList(*hook)));
-    }
-}
-
-bool isPlanConfirmed(Session& session, const procedure::Plan& plan)
-{
-    session.progress().show({});
-    if (!session.arguments().json()) {
-        const procedure::PlanSummary summary = procedure::summarise(plan);
-        printHead(
-            Text::join({summary.title, plan.installs() ? plan.procedureTitle : Text()}, " · "));
-        print(Text::tr("Order: %1").arg(summary.order));
-        print(Text::tr("Users: %1").arg(summary.users));
-        print(Text::tr("If it fails: %1").arg(summary.ifItFails));
-        printPlanWarnings(plan);
-        printUpdates(procedure::plannedUpdates(plan));
-    }
-    if (session.arguments().has("--yes")) {
-        return true;
-    }
-    // Scripts may use `run rollback` and `task run` as previews, also on a terminal.
-    if (isTerminal() && !session.arguments().json()
-        && !session.arguments().command().contains(u' ')) {
-        return isTypedYes(session, Text::tr("Start this run on %1").arg(plan.cluster.name));
-    }
-    session.endWith(
-        usage(Text::tr("Nothing was changed"), Text::tr("To start this run, add --yes")));
-    return false;
-}
-
-void confirmPlan(Session& session, const procedure::Plan& plan)
-{
-    if (isPlanConfirmed(session, plan)) {
-        startPlan(session, plan);
-    }
-}
-
-service::StartRequest startRequestOf(Session& session, const procedure::Plan& plan)
-{
-    const QStringList accepted = session.arguments().values("--accept");
-    service::StartRequest request;
-    request.plan = plan;
-    request.consented = session.arguments().has("--yes");
-    request.startedBy = session.services().userName();
-    request.acceptedWarnings.assign(accepted.begin(), accepted.end());
-    if (const auto upgrade = session.services().runs().view(
-            plan.rollsBack)) { // they were accepted for the way there
-        std::ranges::copy(upgrade->acceptedWarnings, std::back_inserter(request.acceptedWarnings));
-    }
-    QStringList known = accepted;
-    if (const auto* check = snapshotCheckOf(plan);
-        check != nullptr && !accepted.contains(check->id)) {
-        printError(Text::tr("Warning: you have not confirmed with --accept %1 that snapshots "
-                            "exist. Without them, this upgrade cannot be rolled back.")
-                       .arg(check->id));
-        known.append(check->id);
-    }
-    const auto later = session.now() < plan.window.earliestStart
-                           ? plan.checks
-                           : std::vector<procedure::CheckSpec>();
-    request.onAdmitted = [known, later](const service::Admission& admission) {
-        sayAdmitted(admission, known, later);
-    };
-    request.overrides = session.arguments().values("--override");
-    return request;
-}
 
 Commands upgradeCommands()
 {

@@ -308,6 +308,7 @@ Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const Syst
     if (!report.error || system != nullptr) {
         out.blocks = detail::readBlocks(report, steps, out, system);
     }
+    out.work = workByFields(out);
     return out;
 }
 

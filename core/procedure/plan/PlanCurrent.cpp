@@ -247,6 +247,7 @@ void takeHistory(Plan& now, const Plan& saved)
 void takeNames(Plan& now, const Plan& saved)
 {
     now.plannedFor = saved.plannedFor;
+    now.work = saved.work;
     now.ticket = saved.ticket;
     now.reportedId = saved.reportedId;
     QStringList sharedCleanup;
@@ -365,6 +366,9 @@ Result<Plan> judgePlan(const Plan& plan, const Procedure* procedure,
     detail::takeUnfilledTexts(*now, plan, *procedure);
     const Origin origin = originOf(plan, *procedure);
     Plan toRun = withCurrentInstructions(plan, *now, origin);
+    // The hash does not protect the saved work, and the consents depend on it.
+    toRun.work = workOf(*now);
+    toRun.work->nodes = plan.work ? plan.work->nodes : toRun.work->nodes;
     Wording(plan, origin).applyTo(*now);
     takeHistory(*now, plan);
     takeNames(*now, plan);

@@ -25,7 +25,7 @@ const QStringList& plan()
         "speed users undo planned-at backup-folder warnings obligations checks steps "
         "earliest-start latest-end estimates values kinds unlisted-voters scripts "
         "purpose repairs rolls-back pause-at-no-return ticket reported-id connected-as "
-        "scheduled-for target-package source-packages");
+        "scheduled-for target-package source-packages work");
     return list;
 }
 const QStringList& procedure()
@@ -154,8 +154,27 @@ private:
         m_plan.cluster.address = cluster.textOr(word("address"), {});
     }
 
+    void work(yaml::MapReader& in)
+    {
+        yaml::MapReader fields(m_report, in.map(word("work")), word("work"),
+                               word("kind,component,major,from,to,nodes").split(u','));
+        const qsizetype kind =
+            workKindWords().indexOf(fields.choice(word("kind"), workKindWords()));
+        Work& read = m_plan.work.emplace(Work{.kind = WorkKind(std::max<qsizetype>(kind, 0)),
+                                              .component = fields.textOr(word("component"), {}),
+                                              .isMajor = fields.flagOr(word("major"), false),
+                                              .from = fields.texts(word("from")),
+                                              .to = fields.textOr(word("to"), {})});
+        for (const QString& node : fields.texts(word("nodes"))) {
+            read.nodes.push_back(NodeId{node});
+        }
+    }
+
     void unhashed(yaml::MapReader& in)
     {
+        if (in.has(word("work"))) {
+            work(in);
+        }
         const auto ticket = checkedTicket(in.textOr(word("ticket"), {}));
         if (!ticket) {
             in.reject(word("ticket"), ticket.error().message);

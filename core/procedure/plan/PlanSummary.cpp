@@ -36,24 +36,18 @@ bool hasEffect(const Plan& plan, bool StepEffects::*effect)
 Text actionOfPlan(const Plan& plan)
 {
     const auto count = plan.order.size();
-    if (plan.purpose == Purpose::Rollback) {
-        return Text::tr("Roll back %n nodes", "Roll back %n node", count);
-    }
-    if (plan.purpose != Purpose::Maintenance) {
-        return {};
-    }
-    if (plan.installs()) {
-        return plan.isDowngrade() ? Text::tr("Downgrade %n nodes", "Downgrade %n node", count)
-                                  : Text::tr("Upgrade %n nodes", "Upgrade %n node", count);
-    }
-    if (plan.procedure.value.endsWith(u"-patch-os")) {
+    switch (workOf(plan).kind) {
+    case WorkKind::RollBack: return Text::tr("Roll back %n nodes", "Roll back %n node", count);
+    case WorkKind::Downgrade: return Text::tr("Downgrade %n nodes", "Downgrade %n node", count);
+    case WorkKind::Upgrade: // only the procedure's title names a further component
+        return plan.installs() ? Text::tr("Upgrade %n nodes", "Upgrade %n node", count) : Text();
+    case WorkKind::Patch:
         return hasEffect(plan, &StepEffects::reboots)
                    ? Text::tr("Patch and reboot %n hosts", "Patch and reboot %n host", count)
                    : Text::tr("Patch %n hosts", "Patch %n host", count);
+    case WorkKind::Restart: return Text::tr("Restart %n nodes", "Restart %n node", count);
+    default: return {};
     }
-    return plan.procedure.value.endsWith(u"-restart")
-               ? Text::tr("Restart %n nodes", "Restart %n node", count)
-               : Text();
 }
 
 Text titleWithVersions(const Plan& plan, const Text& action)

@@ -179,8 +179,32 @@ void writeCluster(Writer& out, const Plan& plan)
     out.close();
 }
 
+void writeWork(Writer& out, const Work& work)
+{
+    const auto list = [&out](const char* key, const QStringList& items) {
+        if (!items.isEmpty()) {
+            out.openList(key);
+            std::ranges::for_each(items, std::bind_front(&Writer::listItem, &out));
+            out.closeList();
+        }
+    };
+    QStringList nodes;
+    std::ranges::transform(work.nodes, std::back_inserter(nodes), &NodeId::value);
+    out.open("work");
+    out.text("kind", toString(work.kind));
+    out.textUnlessEmpty("component", work.component);
+    out.flagUnless("major", work.isMajor, false);
+    list("from", work.from);
+    out.textUnlessEmpty("to", work.to);
+    list("nodes", nodes);
+    out.close();
+}
+
 void writeUnhashed(Writer& out, const Plan& plan)
 {
+    if (plan.work) {
+        writeWork(out, *plan.work);
+    }
     out.textUnlessEmpty("ticket", plan.ticket);
     out.textUnlessEmpty("reported-id", plan.reportedId);
     if (plan.plannedWindow && plan.window.earliestStart) {

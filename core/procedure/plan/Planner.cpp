@@ -2,6 +2,7 @@
 #include "core/procedure/plan/Planner.h"
 
 #include "core/domain/ClusterTraits.h"
+#include "core/domain/Components.h"
 #include "core/domain/Updates.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/NodeTargets.h"
@@ -197,6 +198,20 @@ void copyHead(Plan& plan, const Procedure& procedure, const ClusterSnapshot& sna
     plan.values = procedure.values;
     plan.window = options.window;
     plan.backupFolder = procedure.wantsBackup ? options.backupFolder : QString();
+}
+
+void addWork(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
+             const PlanOptions& options)
+{
+    Work& work = plan.work.emplace(plannedWork(procedure.work, plan));
+    work.nodes = options.nodes;
+    for (const NodeRecord& node : snapshot.nodes) {
+        const QString version =
+            node.last ? factOf(node.last->self, kComponentPrefix + work.component) : QString();
+        if (!version.isEmpty() && !work.from.contains(version)) {
+            work.from.append(version);
+        }
+    }
 }
 
 /// The version that the operator gives for ready nodes that report none; nullopt if none is needed,
@@ -543,6 +558,7 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     markNoReturn(plan, procedure.noReturn);
     detail::addNotices(plan, procedure, assessment.leader);
     noteUnprovedVoters(plan, assessment);
+    addWork(plan, procedure, snapshot, options);
     return plan;
 }
 

@@ -19,7 +19,7 @@ ExchangeService::ExchangeService(QObject* parent)
     });
 }
 
-Async<RunId> ExchangeService::startRun(const ExchangeWish&, const TextList&, const StartRequest&)
+Async<RunId> ExchangeService::startRun(const ExchangeWish&, const TextList&, const Answers&)
 {
     return ready<RunId>(fail(ErrorKind::Validation, QStringLiteral("not-offered"),
                              Text::tr("Quorate cannot replace certificates on this system")));

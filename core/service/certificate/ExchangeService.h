@@ -10,7 +10,7 @@
 namespace quorate::service {
 
 struct HostExchange;
-struct StartRequest;
+struct Answers;
 
 /// What the operator allows where a certificate that is sent to a node restarts it.
 struct RestartConsent {
@@ -108,7 +108,7 @@ public:
     /// run. Errors as for `apply` and RunService::start, and Conflict "pair-changed" if the dry run
     /// no longer has the `confirmed` differences.
     [[nodiscard]] virtual Async<RunId> startRun(const ExchangeWish& wish, const TextList& confirmed,
-                                                const StartRequest& start);
+                                                const Answers& start);
     /// Says what `goBack` would install. Errors: NotFound "no-former-pair"; Precondition
     /// "already-restored" if that would undo the last rollback.
     [[nodiscard]] virtual Async<RestorePreview> previewRestore(ClusterId cluster, QString pair,

@@ -9,6 +9,8 @@
 #include "core/service/certificate/ByHand.h"
 #include "core/service/certificate/ExchangeChange.h"
 #include "core/service/certificate/SiteWatch.h"
+#include "core/service/change/Obstacle.h"
+#include "core/system/WorkKinds.h"
 
 #include <QPointer>
 
@@ -97,7 +99,7 @@ ExchangeServiceImpl::ExchangeServiceImpl(Context& context, ClusterRegistry& clus
                                working.erase(id) > 0 ? m_runs.planOf(id) : std::nullopt;
                            plan
                            && (!view || run::isEnded(view->phase)
-                               || plan->parameters.contains(kReplacementParameter))) {
+                               || plan->parameters.contains(systems::kReplacementParameter))) {
                     m_certificates.rescan();
                 }
             });
@@ -145,7 +147,7 @@ Async<std::vector<CertificatePair>> ExchangeServiceImpl::pairs(ClusterId cluster
 }
 
 Async<RunId> ExchangeServiceImpl::startRun(const ExchangeWish& wish, const TextList& confirmed,
-                                           const StartRequest& start)
+                                           const Answers& start)
 {
     return andThen(rehearse(wish), [self = QPointer(this), wish, confirmed,
                                     start](const ExchangePreview& preview) {
@@ -214,15 +216,8 @@ std::optional<Error> ExchangeServiceImpl::refusalOf(const ClusterId& cluster) co
     if (service == nullptr) {
         return unknownCluster();
     }
-    if (service->status()->readOnly) {
-        return makeError(ErrorKind::Precondition, QStringLiteral("read-only"),
-                         Text::tr("This cluster is in read-only mode"),
-                         Text::tr("Turn off read-only mode first"));
-    }
-    if (m_context.hasActiveRun && m_context.hasActiveRun(cluster)) {
-        return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
-                         Text::tr("A run is in progress on this cluster"),
-                         Text::tr("Wait for it to finish, or cancel it"));
+    if (auto obstacle = obstacleTo(*service->status(), ownRunOf(m_context, cluster))) {
+        return obstacle;
     }
     return platform::leaseRefusal(service->platform().capabilities());
 }

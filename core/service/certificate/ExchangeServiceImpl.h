@@ -22,7 +22,7 @@ public:
     [[nodiscard]] Async<ExchangePreview> rehearse(ExchangeWish wish) override;
     [[nodiscard]] Async<ExchangeProgress> apply(ExchangeWish wish) override;
     [[nodiscard]] Async<RunId> startRun(const ExchangeWish& wish, const TextList& confirmed,
-                                        const StartRequest& start) override;
+                                        const Answers& start) override;
     [[nodiscard]] Async<RestorePreview> previewRestore(ClusterId cluster, QString pair,
                                                        QString keepFolder) override;
     [[nodiscard]] Async<ExchangeProgress> goBack(ClusterId cluster, QString pair,

@@ -3,7 +3,8 @@
 
 #include "core/domain/HostNotes.h"
 #include "core/platform/feature/CertificateFiles.h"
-#include "core/service/cluster/StatusWords.h"
+#include "core/service/work/WorkDriver.h"
+#include "core/system/WorkKinds.h"
 
 #include <QDateTime>
 
@@ -13,6 +14,7 @@ namespace quorate::service {
 namespace {
 
 using platform::CertificateFiles;
+using systems::kReplacementParameter;
 
 constexpr QLatin1String kRollingSuffix("-certificates");
 constexpr QLatin1String kCaChangeSuffix("-certificates-ca");
@@ -25,8 +27,9 @@ std::optional<procedure::Procedure> exchangeProcedure(const HostExchanges& of, Q
     const auto all = of.upgrades.procedures(system);
     const auto found =
         std::ranges::find(all, ProcedureId{system.id + suffix}, &procedure::Procedure::id);
-    return found != all.end() && replacesCertificates(*found) ? std::optional(*found)
-                                                              : std::nullopt;
+    return found != all.end() && found->work.kind == procedure::WorkKind::ReplaceCertificates
+               ? std::optional(*found)
+               : std::nullopt;
 }
 
 std::vector<platform::CertificatePair> selectionsOf(const CertificateFiles::Files& files)
@@ -72,25 +75,27 @@ bool needsRepair(const HostExchanges& of, const certificate::Rollout& rollout)
                      : rollout.hasExpired || isUnloaded || !rollout.reverts.isEmpty();
 }
 
+/// If the stopped run has changed nothing, its rollback would undo an earlier replacement instead.
+bool isStoppedAt(const RunService& runs, const RunId& id, const QString& replacement)
+{
+    const RunViewPtr view = runs.view(id);
+    return !replacement.isEmpty() && view && view->attention
+           && view->parameters.contains(kReplacementParameter)
+           && view->parameters.at(kReplacementParameter).startsWith(replacement);
+}
+
 Result<procedure::Procedure> procedureFor(const HostExchanges& of,
                                           const certificate::Rollout& rollout)
 {
-    if (of.cluster.status()->readOnly) {
-        return fail(readOnlyError());
-    }
+    const StatusPtr status = of.cluster.status();
+    const auto own = ownRunOf(of.runs, status->identity.id);
     const auto repair = exchangeProcedure(of, kRepairSuffix);
-    if (const auto active = of.runs.activeRun(of.cluster.status()->identity.id)) {
-        const auto plan = of.runs.planOf(*active);
-        const RunViewPtr view = of.runs.view(*active);
-        // If the stopped run has changed nothing, the rollback would undo an earlier replacement.
-        if (repair && !rollout.reverts.isEmpty() && view && view->attention && plan
-            && plan->parameters.contains(kReplacementParameter)
-            && plan->parameters.at(kReplacementParameter).startsWith(rollout.reverts)) {
-            return *repair; // it ends the stopped replacement
-        }
-        return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
-                    Text::tr("Run %1 is still active on this cluster").arg(active->value),
-                    Text::tr("Resume or cancel that run first"));
+    const bool endsStopped = own && repair && isStoppedAt(of.runs, own->id, rollout.reverts);
+    if (auto obstacle = obstacleTo(*status, endsStopped ? std::nullopt : own, {.other = true})) {
+        return fail(*std::move(obstacle));
+    }
+    if (endsStopped) {
+        return *repair;
     }
     const auto chosen =
         repair && needsRepair(of, rollout)
@@ -177,14 +182,6 @@ Async<ExchangePreview> plannedPreview(const HostExchanges& of, const ExchangeWis
 
 } // namespace
 
-bool replacesCertificates(const procedure::Procedure& procedure)
-{
-    return procedure.id.value.startsWith(procedure.system.id + kRollingSuffix)
-           && std::ranges::count(procedure.parameters, QString(kReplacementParameter),
-                                 &procedure::ParameterSpec::id)
-                  > 0;
-}
-
 Async<std::vector<platform::CertificatePair>> HostExchanges::pairs() const
 {
     using Pairs = std::vector<platform::CertificatePair>;
@@ -220,25 +217,18 @@ Async<ExchangePreview> HostExchanges::rehearse(const ExchangeWish& wish,
     });
 }
 
-Async<RunId> HostExchanges::start(const ExchangePreview& preview, StartRequest request) const
+Async<RunId> HostExchanges::start(const ExchangePreview& preview, const Answers& answers) const
 {
-    request.plan = *preview.onHosts->plan;
-    // The confirmation before the old CA is dropped is part of what was asked for.
-    if (!preview.onHosts->rollout.authorities.empty()) {
-        request.acceptedWarnings.push_back(QStringLiteral("manual-steps"));
-    }
-    if (const auto allowed =
-            admissionOf(request.plan).allows(request.acceptedWarnings, request.consented);
-        !allowed) {
-        return ready<RunId>(fail(allowed.error()));
-    }
-    const QString id = request.plan.parameters.at(kReplacementParameter);
-    const auto staged =
-        platform::askOffered<CertificateFiles>(cluster.platform(), [&](CertificateFiles& files) {
-            return files.stageFiles(id, preview.onHosts->rollout, *preview.candidate);
-        });
+    const QString id = preview.onHosts->plan->parameters.at(kReplacementParameter);
+    const auto upload = [&cluster = cluster, id, preview] {
+        return platform::askOffered<CertificateFiles>(
+            cluster.platform(), [&](CertificateFiles& files) {
+                return files.stageFiles(id, preview.onHosts->rollout, *preview.candidate);
+            });
+    };
     const Resolver<RunId> out;
-    deliver(andThen(staged, [of = *this, request](bool) { return of.runs.start(request); }),
+    deliver(startWork(cluster, upgrades, runs,
+                      {.plan = preview.onHosts->plan, .answers = answers, .upload = upload}),
             &cluster, [of = *this, id, out](const Result<RunId>& run) {
                 const auto tidy = [&](CertificateFiles& files) {
                     return files.tidyFiles(id, run.has_value());

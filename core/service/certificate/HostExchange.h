@@ -9,17 +9,11 @@
 
 namespace quorate::service {
 
-/// The procedure parameter that names the uploaded files.
-inline constexpr QLatin1String kReplacementParameter("replacement");
-
 /// The dry run of a replacement or rollback on hosts.
 struct HostExchange {
     certificate::Rollout rollout{};
     std::optional<procedure::Plan> plan{}; ///< nullopt if it cannot be installed
 };
-
-/// Whether the procedure needs uploaded certificates, so that only HostExchanges can plan it.
-[[nodiscard]] bool replacesCertificates(const procedure::Procedure& procedure);
 
 /// Plans and starts the replacement of certificate files, which is then an ordinary run. Results
 /// are Cancelled once the cluster is gone.
@@ -35,7 +29,7 @@ struct HostExchanges {
                                                   const certificate::Chain& authorities,
                                                   TimePoint now) const;
     /// `preview` has a plan. If the run does not start, the upload is removed.
-    [[nodiscard]] Async<RunId> start(const ExchangePreview& preview, StartRequest request) const;
+    [[nodiscard]] Async<RunId> start(const ExchangePreview& preview, const Answers& answers) const;
 };
 
 } // namespace quorate::service

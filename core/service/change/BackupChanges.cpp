@@ -2,6 +2,7 @@
 #include "core/service/change/BackupChanges.h"
 
 #include "core/domain/PlatformFacts.h"
+#include "core/os/Os.h"
 #include "core/platform/feature/KeptBackups.h"
 #include "core/product/BackupRecord.h"
 #include "core/quorum/Service.h"
@@ -246,6 +247,19 @@ Change removeBackups(const Backups& backups)
         change.steps.push_back(std::move(step));
     }
     return change;
+}
+
+Result<void> makePrivateFolder(const QString& path)
+{
+    if (path.isEmpty() || QDir(path).exists()) {
+        return {};
+    }
+    if (!QDir().mkpath(path) || !os::makePrivate(path)) {
+        return fail(ErrorKind::Storage, QStringLiteral("cannot-make-folder"),
+                    Text::tr("Cannot create the folder %1").arg(path),
+                    Text::tr("Choose another folder, or check its permissions"));
+    }
+    return {};
 }
 
 } // namespace quorate::service

@@ -24,5 +24,7 @@ namespace quorate::service {
                                  const QString& folder);
 /// Removes the backups from their nodes; local copies stay.
 [[nodiscard]] Change removeBackups(const std::vector<product::Backup>& backups);
+/// For backups, which are as private as the rest of the home folder.
+[[nodiscard]] Result<void> makePrivateFolder(const QString& path);
 
 } // namespace quorate::service

@@ -61,8 +61,7 @@ TextList connectionChanges(const ClusterFile& before, const ClusterFile& after)
 Result<void> checkEdit(const Context& context, const store::ClusterProfile& before,
                        const ClusterFile& after, bool isAtWork)
 {
-    if (givenKinds(before.file) != givenKinds(after) && context.hasActiveRun
-        && context.hasActiveRun(before.id)) {
+    if (givenKinds(before.file) != givenKinds(after) && context.hasActiveRun(before.id)) {
         return fail(
             ErrorKind::Precondition, QStringLiteral("run-active"),
             Text::tr("%1 has an unfinished run, so its hosts and their kinds cannot be changed")

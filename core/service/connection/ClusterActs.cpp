@@ -13,6 +13,7 @@
 #include "core/service/change/ChangeErrors.h"
 #include "core/service/change/ChangeRun.h"
 #include "core/service/change/HostHooks.h"
+#include "core/service/change/Obstacle.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/StatusWords.h"
@@ -195,8 +196,12 @@ std::optional<Error> ClusterActs::refusalBeforehand(const NodeId& node, const Ac
                          Text::tr("This cluster has no node \"%1\"").arg(node.value),
                          Text::tr("Check the name in the list of nodes"));
     }
-    if (m_link.profile().readOnly) {
-        return readOnlyError();
+    const auto own = ownRunOf(m_context, m_link.profile().id);
+    if (auto obstacle = obstacleTo(*status(), own)) {
+        if (own && !status()->readOnly) {
+            obstacle->cure = cureOfRun(node, act);
+        }
+        return obstacle;
     }
     if (const auto kept = keptNodeIn(*status()->snapshot); kept && kept->node == node) {
         return kept->refusal();
@@ -205,13 +210,6 @@ std::optional<Error> ClusterActs::refusalBeforehand(const NodeId& node, const Ac
         if (auto refusal = permissionRefusal(m_link.platform().capabilities(), act)) {
             return refusal;
         }
-    }
-    if (m_context.hasActiveRun && m_context.hasActiveRun(m_link.profile().id)) {
-        return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
-                         Text::tr("A run on this cluster has not finished"), cureOfRun(node, act));
-    }
-    if (auto refusal = otherRunRefusal(*status(), otherRunOf(*status()))) {
-        return refusal;
     }
     if (takesVoterAway(act) && std::ranges::any_of(m_acts, [](const ChangeRun* other) {
             return other->steps().front().leaving.has_value();
@@ -332,19 +330,10 @@ std::vector<ActProgress> ClusterActs::activeActs() const
 
 std::optional<Error> ClusterActs::changeRefusal(const Change& change) const
 {
-    if (m_link.profile().readOnly) {
-        return readOnlyError();
-    }
-    const auto& isBlocked = change.isHarmless ? m_context.isRunMoving : m_context.hasActiveRun;
-    if (isBlocked && isBlocked(m_link.profile().id)) {
-        return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
-                         Text::tr("A run on this cluster has not finished"),
-                         Text::tr("Wait for the run to finish, or cancel it"));
-    }
-    const OtherRunPtr other = otherRunOf(*status());
-    if (auto refusal = otherRunRefusal(*status(), other);
-        refusal && !(change.isHarmless && other->needsPerson())) {
-        return refusal;
+    if (auto obstacle =
+            obstacleTo(*status(), ownRunOf(m_context, m_link.profile().id),
+                       {.ownStopped = change.isHarmless, .otherStopped = change.isHarmless})) {
+        return obstacle;
     }
     if (isAtWork()) {
         return makeError(ErrorKind::Precondition, QStringLiteral("act-active"),
@@ -454,8 +443,7 @@ ChangeRun* ClusterActs::newRun(const QString& kind, Change change, const QString
                 return findOpen(target.node.value_or(NodeId{}), act);
             },
     };
-    if (change.isHarmless && m_context.hasActiveRun
-        && m_context.hasActiveRun(m_link.profile().id)) {
+    if (change.isHarmless && m_context.hasActiveRun(m_link.profile().id)) {
         environment.leaseOwner.clear(); // no lease, because the stopped run may still hold it
     }
     auto* made = new ChangeRun(std::move(environment), std::move(change), this);

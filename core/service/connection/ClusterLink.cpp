@@ -132,7 +132,7 @@ std::optional<Async<bool>> ClusterLink::searchNodes()
 std::optional<Error> ClusterLink::leaseMoveRefusal() const
 {
     const QString present = m_platform.capabilities().leaseNamespace;
-    if (m_context.hasActiveRun && m_context.hasActiveRun(m_profile.id)) {
+    if (m_context.hasActiveRun(m_profile.id)) {
         return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
                          Text::tr("This cluster has an unfinished run, with its maintenance lease "
                                   "in the namespace \"%1\"")
@@ -375,8 +375,7 @@ bool ClusterLink::shouldSearchNodes()
     const TimePoint now = m_context.clock->now();
     const bool isOld =
         change == m_nodeChange && (m_polls->isAnyReachable() || now < m_searchedAt + kSearchPause);
-    if (change.isEmpty() || isOld || m_isAtWork()
-        || (m_context.hasActiveRun && m_context.hasActiveRun(m_profile.id))) {
+    if (change.isEmpty() || isOld || m_isAtWork() || (m_context.hasActiveRun(m_profile.id))) {
         return false;
     }
     m_nodeChange = change;

@@ -66,36 +66,7 @@ void addTarget(const procedure::Plan& plan, Admission& out)
     }
 }
 
-/// Whoever accepts an outage has accepted that of the only voter.
-bool isAmong(const std::vector<QString>& accepted, const QString& id)
-{
-    return std::ranges::any_of(accepted, [&id](const QString& given) {
-        return given == id || (given == u"outage" && id == u"single-node");
-    });
-}
-
 } // namespace
-
-Result<void> Admission::allows(const std::vector<QString>& accepted, bool isOutageConfirmed) const
-{
-    if (!blockers.empty()) {
-        return fail(blockers.front());
-    }
-    for (const Consent& consent : consents) {
-        if (consent.kind == Consent::Kind::Warning && !isAmong(accepted, consent.id)) {
-            return fail(
-                ErrorKind::Precondition, QStringLiteral("warnings-not-accepted"),
-                Text::tr("Warning %1 has not been accepted: %2").arg(consent.id, consent.text),
-                Text::tr("Accept the warning, or fix its cause"));
-        }
-        if (consent.kind == Consent::Kind::Outage && !isOutageConfirmed) {
-            return fail(ErrorKind::Precondition, QStringLiteral("no-consent"),
-                        Text::tr("This plan disconnects users: %1").arg(consent.text),
-                        Text::tr("Confirm that users may be disconnected"));
-        }
-    }
-    return {};
-}
 
 Admission admissionOf(const procedure::Plan& plan,
                       const std::vector<procedure::CheckResult>& checks,

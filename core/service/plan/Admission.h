@@ -19,18 +19,13 @@ struct Consent {
     bool operator==(const Consent&) const = default;
 };
 
-/// Whether a plan may run. The window and the command line show it, and RunService enforces it.
+/// What stands against a plan. consentsFor says which of it the operator must answer.
 struct Admission {
-    std::vector<Error> blockers{}; ///< nothing overrides them
+    std::vector<Error> blockers{}; ///< "checks-failed", "no-install-step", "plan-unsafe"
     std::vector<Consent> consents{};
     TextList notices{}; ///< information only
     TextList risks{};   ///< those of the notices that are about the run's outcome
     std::optional<simulate::Summary> simulation{};
-
-    /// Precondition errors: "warnings-not-accepted", "no-consent", or the first blocker:
-    /// "checks-failed", "no-install-step", "plan-unsafe".
-    [[nodiscard]] Result<void> allows(const std::vector<QString>& accepted,
-                                      bool isOutageConfirmed) const;
 };
 
 /// What follows from the plan, and from the check results and the simulation that exist so far.

@@ -93,6 +93,7 @@ Result<procedure::Plan> planForUpdates(const Context& context, const ProcedureLi
     request.updates = *updates;
     auto plan = planNow(context, library, cluster, request);
     if (plan) {
+        plan->work = draft.work; // the idle hosts were asked for too
         std::ranges::move(noticesFor(request, hosts, idle), std::back_inserter(plan->warnings));
     }
     if (plan && cluster.status()->readOnly) {

@@ -15,6 +15,7 @@
 #include "core/service/plan/VendorPackages.h"
 #include "core/service/shared/Sharers.h"
 #include "core/system/Folders.h"
+#include "core/system/WorkKinds.h"
 
 #include <QDir>
 
@@ -184,6 +185,13 @@ ProcedureLibrary readProcedures(const Context& context, const QString& systemId)
         return found == definitions.end() ? nullptr : found->second.get();
     };
     addFolder(context.home + QStringLiteral("/procedures"), lookUp, library);
+    std::vector<procedure::Procedure*> all;
+    for (procedure::Procedure& each : library.procedures) {
+        all.push_back(&each);
+    }
+    for (const auto& [id, definition] : definitions) { // it may name one of that folder
+        systems::assignWork(*definition, all);
+    }
     for (const procedure::Procedure& each : library.procedures) {
         if (const auto* system = lookUp(each.system.id);
             system != nullptr && system->isUnfinished) {

@@ -2,8 +2,8 @@
 #include "core/service/recovery/Recovery.h"
 
 #include "core/service/cluster/CheckVerdict.h"
-#include "core/service/cluster/StatusWords.h"
 #include "core/service/recovery/BackupFiles.h"
+#include "core/service/work/WorkDriver.h"
 
 #include <QDateTime>
 
@@ -151,19 +151,6 @@ PlanRequest recoveryPlanRequest(ClusterService& cluster, const procedure::Proced
     return made;
 }
 
-Async<RunId> startPlanned(RunService& runs, StartRequest start, const procedure::Plan& plan)
-{
-    start.plan = plan;
-    start.consented = true;
-    // They are about taking nodes out of a running cluster, one at a time.
-    if (std::ranges::count(plan.steps, procedure::StepKind::Gate, &procedure::PlanStep::kind)
-        == 0) {
-        std::ranges::transform(plan.warnings, std::back_inserter(start.acceptedWarnings),
-                               &procedure::PlanWarning::id);
-    }
-    return runs.start(std::move(start));
-}
-
 Async<RunId> startWithoutHostsOff(const Recovery& of, const RecoveryRequest& request,
                                   const PlanRequest& planned)
 {
@@ -177,9 +164,8 @@ Async<RunId> startWithoutHostsOff(const Recovery& of, const RecoveryRequest& req
     if (const auto saved = shrinks ? of.cluster.saveHosts(hosts) : Result<void>(); !saved) {
         return ready<RunId>(fail(saved.error()));
     }
-    auto started = andThen(of.upgrades.plan(planned), [=](const procedure::Plan& plan) {
-        return startPlanned(of.runs, request.start, plan);
-    });
+    auto started = startWork(of.cluster, of.upgrades, of.runs,
+                             {.request = planned, .answers = request.answers});
     const Resolver<RunId> out;
     deliver(std::move(started), &of.cluster, [=](const Result<RunId>& run) {
         const auto undone = shrinks && !run ? of.cluster.saveHosts(before) : Result<void>();
@@ -270,17 +256,16 @@ Result<RecoveryPreview> Recovery::preview(const RecoveryRequest& request, TimePo
 {
     const StatusPtr status = cluster.status();
     const auto procedure = recoveryProcedure(*this, request.procedure);
-    if (!procedure || status->readOnly) {
-        return fail(procedure ? readOnlyError() : procedure.error());
+    if (!procedure) {
+        return fail(procedure.error());
+    }
+    if (const auto obstacle = obstacleTo(*status, ownRunOf(runs, status->identity.id),
+                                         {.ownStopped = true, .other = true})) {
+        return fail(*obstacle);
     }
     if (restoresBackup(*procedure) && !request.backup) {
         return fail(ErrorKind::Validation, QStringLiteral("backup-unknown"),
                     Text::tr("Choose a backup or a procedure"));
-    }
-    if (hasMovingRun(runs, status->identity.id)) {
-        return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
-                    Text::tr("A run on this cluster has not finished"),
-                    Text::tr("Pause the run, or wait for it to finish"));
     }
     const std::vector<NodeId> nodes = nodesToRecover(cluster, *procedure);
     if (procedure->id == startProcedureOf(procedure->system) && nodes.empty()) {
@@ -288,10 +273,12 @@ Result<RecoveryPreview> Recovery::preview(const RecoveryRequest& request, TimePo
                     Text::tr("No responding node is stopped and still has its data"),
                     Text::tr("See the cluster's status for what else you can do"));
     }
-    RecoveryPreview shown{.title = titleWithOverrides(procedure->title, request.start.overrides),
+    RecoveryPreview shown{.title = titleWithOverrides(procedure->title, request.answers.overrides),
                           .consequence = Text::sentences({placeOfRecovery(*status, nodes),
                                                           procedure->userImpact, procedure->undo}),
-                          .needsTypedName = procedure->purpose == procedure::Purpose::Restore};
+                          .whyNamed =
+                              whyNamed(request.answers.channel, status->identity.environment,
+                                       procedure->work, procedure->cutsUsersOff)};
     if (const auto& backup = request.backup) {
         const auto fits = judgeBackup(*backup, *status, hasBeenRestored(runs, status->identity.id));
         if (!fits) {
@@ -332,10 +319,8 @@ Async<RunId> Recovery::start(const RecoveryRequest& request, TimePoint now) cons
         if (!shown || !shown->missing.isEmpty()) {
             return ready<RunId>(fail(shown ? missingHostsError(shown->missing) : shown.error()));
         }
-        if (shown->needsTypedName && request.typedName != status->identity.name) {
-            return ready<RunId>(
-                fail(ErrorKind::Precondition, QStringLiteral("no-consent"),
-                     Text::tr("A restore must be confirmed with the cluster's name")));
+        if (const auto named = judgeName(shown->whyNamed, request.answers); !named) {
+            return ready<RunId>(fail(named.error())); // before anything is uploaded
         }
         const PlanRequest planned =
             recoveryPlanRequest(of.cluster, *recoveryProcedure(of, request.procedure), request);

@@ -12,8 +12,7 @@ struct RecoveryRequest {
     std::vector<product::Backup> allBackups{}; ///< newest first; to warn of a newer one
     QStringList hostsOff{};                    ///< as the operator has named them
     std::map<QString, QString> parameters{};
-    QString typedName{};
-    StartRequest start{}; ///< without the plan
+    Answers answers{};
     platform::StagingListener onUpload{};
 };
 
@@ -22,7 +21,7 @@ struct RecoveryPreview {
     Text title{};
     TextList risks{};
     Text consequence{};
-    bool needsTypedName = false;
+    Text whyNamed{}; ///< as in Consents
     /// Hosts that may still be running. Nothing starts until they are in `hostsOff`.
     QStringList missing{};
 };
@@ -37,7 +36,8 @@ struct Recovery {
     [[nodiscard]] Result<RecoveryPreview> preview(const RecoveryRequest& request,
                                                   TimePoint now) const;
     /// Verifies and uploads the backup. Hosts that are off leave the connection, unless the run
-    /// cannot start. Precondition errors: "host-missing", "no-consent", and those of `preview`.
+    /// cannot start. Precondition errors: "host-missing", and those of `preview` and
+    /// RunService::start.
     [[nodiscard]] Async<RunId> start(const RecoveryRequest& request, TimePoint now) const;
 };
 

@@ -34,9 +34,7 @@ bool restoresBackup(const procedure::Procedure& procedure)
 
 bool hasMovingRun(const RunService& runs, const ClusterId& cluster)
 {
-    const auto active = runs.activeRun(cluster);
-    const RunViewPtr view = active ? runs.view(*active) : nullptr;
-    return view && view->phase != run::RunPhase::Paused;
+    return ownRunOf(runs, cluster).value_or(OwnRun()).isMoving;
 }
 
 std::vector<WayOut> waysOut(ClusterService& cluster, const UpgradeService& upgrades,

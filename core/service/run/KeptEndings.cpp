@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/KeptEndings.h"
 
-#include "core/service/run/Rollback.h"
+#include "core/service/run/RunEffects.h"
 
 #include <algorithm>
 
 namespace quorate::service {
 
 Result<PlanRequest> endingRequest(const RunService& runs, const UpgradeService& upgrades,
-                                  const ClusterIdentity& cluster, KeptEnding ending)
+                                  const ClusterIdentity& cluster, procedure::WorkKind ending)
 {
     const std::vector<procedure::Procedure> all = upgrades.procedures(cluster.system);
     const auto keeping =
@@ -20,23 +20,17 @@ Result<PlanRequest> endingRequest(const RunService& runs, const UpgradeService& 
     }
     PlanRequest request;
     request.cluster = cluster.id;
-    request.procedure = ending == KeptEnding::Finish ? keeping->finish : keeping->rollback;
+    request.procedure = ending == procedure::WorkKind::Finish ? keeping->finish : keeping->rollback;
     for (const RunSummaryPtr& each : runs.runs()) {
         const RunViewPtr view = each->cluster.id == cluster.id ? runs.view(each->id) : nullptr;
         if (view && view->method == keeping->id && hasReachedNoReturn(*view)) {
-            request.rollsBack = ending == KeptEnding::RollBack ? view->id : RunId();
+            request.rollsBack =
+                ending == procedure::WorkKind::RollBack && !view->isRolledBack ? view->id : RunId();
             request.ticket = runs.planOf(view->id).value_or(procedure::Plan()).ticket;
             break;
         }
     }
     return request;
-}
-
-bool endsKeeping(const UpgradeService& upgrades, const procedure::Plan& plan)
-{
-    return std::ranges::any_of(upgrades.procedures(plan.cluster.system), [&plan](const auto& each) {
-        return each.id == plan.procedure && !each.releasedFrom.isEmpty();
-    });
 }
 
 } // namespace quorate::service

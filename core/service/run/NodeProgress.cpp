@@ -168,10 +168,10 @@ Text cancelledCountText(const run::RunView& view)
         return !steps.empty() && std::ranges::all_of(steps, isStepOver);
     });
     const std::size_t total = view.order.size();
-    if (view.isUpgrade) {
+    if (view.work.kind == procedure::WorkKind::Upgrade) {
         return Text::tr("%1 of %n nodes upgraded", "%1 of %n node upgraded", total).arg(done);
     }
-    if (view.method.value == view.cluster.system.id + QLatin1String("-restart")) {
+    if (view.work.kind == procedure::WorkKind::Restart) {
         return Text::tr("%1 of %n nodes restarted", "%1 of %n node restarted", total).arg(done);
     }
     return Text::tr("%1 of %n nodes done", "%1 of %n node done", total).arg(done);

@@ -2,15 +2,16 @@
 #include "core/service/run/Rollback.h"
 
 #include "core/procedure/NodeTargets.h"
-#include "core/procedure/StepEffects.h"
 #include "core/procedure/plan/NoReturn.h"
-#include "core/report/LinkedRuns.h"
 #include "core/service/run/KeptEndings.h"
+#include "core/service/work/LaterWork.h"
 
 #include <algorithm>
 
 namespace quorate::service {
 namespace {
+
+using procedure::WorkKind;
 
 tl::unexpected<Error> refuseRollback(const char* code, const Text& why, const Text& ways)
 {
@@ -23,35 +24,6 @@ std::optional<procedure::Procedure> procedureCalled(const UpgradeService& upgrad
     std::vector<procedure::Procedure> all = upgrades.procedures(system);
     const auto found = std::ranges::find(all, id, &procedure::Procedure::id);
     return found == all.end() ? std::nullopt : std::optional(std::move(*found));
-}
-
-bool mayHaveActed(const run::StepView& step)
-{
-    return step.state == run::StepState::Done || step.attempts > 0
-           || (step.kind == procedure::StepKind::Manual && step.startedAt && !step.isUndecided
-               && step.state != run::StepState::Skipped);
-}
-
-/// The nodes that the run has installed on or taken out of service, the latest first.
-std::vector<NodeId> nodesChangedBy(const procedure::Plan& plan, const run::RunView& view)
-{
-    std::vector<NodeId> nodes;
-    for (const run::StepView& shown : view.steps) {
-        const auto step = std::ranges::find(plan.steps, shown.id, &procedure::PlanStep::id);
-        if (step == plan.steps.end() || !mayHaveActed(shown)) {
-            continue;
-        }
-        if (const procedure::StepEffects effects = effectsOf(*step);
-            !effects.takesAway && !effects.installs) {
-            continue;
-        }
-        const bool isOnOne = shown.node && step->span != procedure::Span::Spread;
-        for (const NodeId& node : isOnOne ? std::vector{*shown.node} : plan.order) {
-            std::erase(nodes, node);
-            nodes.insert(nodes.begin(), node);
-        }
-    }
-    return nodes;
 }
 
 bool hasFinishedWith(const run::RunView& view, const NodeId& node)
@@ -85,22 +57,13 @@ Result<std::vector<NodeId>> nodesToRollBack(const RunService& runs, const proced
                               run::isEnded(view.phase) ? Text::tr("Nothing needs to be done")
                                                        : Text::tr("Resume or cancel the run"));
     }
-    for (const RunSummaryPtr& each : runs.runs()) {
-        if (each->id == view.id) {
-            break;
-        }
-        const RunViewPtr newer =
-            each->cluster.id == view.cluster.id ? runs.view(each->id) : nullptr;
-        const auto itsPlan = newer ? runs.planOf(newer->id) : std::nullopt;
-        if (itsPlan && newer->rollsBack == view.id) {
+    if (auto refusal = laterWorkRefusal(runs, view)) {
+        return fail(*std::move(refusal));
+    }
+    for (const RunViewPtr& newer : runsSince(runs, view)) {
+        if (newer->rollsBack == view.id) {
             std::erase_if(nodes,
                           [&newer](const NodeId& node) { return hasFinishedWith(*newer, node); });
-        } else if (itsPlan && newer->isUpgrade && !newer->isRolledBack
-                   && !nodesChangedBy(*itsPlan, *newer).empty()) {
-            return refuseRollback(
-                "newer-upgrade",
-                Text::tr("Run %1 has upgraded the cluster since then").arg(newer->id.value),
-                Text::tr("Roll back that run instead"));
         }
     }
     if (nodes.empty() || view.isRolledBack) {
@@ -178,23 +141,15 @@ Result<PlanRequest> rollbackOntoKeptNode(const RunService& runs, const UpgradeSe
             Text::tr("Run %1 has not passed its point of no return").arg(view.id.value),
             Text::tr("Cancel the run. It then returns to the former version, and loses no write"));
     }
-    bool isUsedUp = view.parameters.contains(used.keptFrom)
-                    && view.parameters.at(used.keptFrom) == procedure::kNoNode;
-    for (const RunSummaryPtr& each : runs.runs()) {
-        if (each->id == view.id) {
-            break;
-        }
-        const RunViewPtr newer =
-            each->cluster.id == view.cluster.id ? runs.view(each->id) : nullptr;
-        isUsedUp =
-            isUsedUp
-            || (newer && newer->method == used.finish && newer->phase == run::RunPhase::Succeeded);
-    }
-    if (isUsedUp) {
+    const bool keptNone = view.parameters.contains(used.keptFrom)
+                          && view.parameters.at(used.keptFrom) == procedure::kNoNode;
+    if (keptNone || std::ranges::any_of(runsSince(runs, view), [](const RunViewPtr& newer) {
+            return newer->work.kind == WorkKind::Finish && newer->phase == run::RunPhase::Succeeded;
+        })) {
         return refuseRollback("past-no-return", Text::tr("No node is kept on the former version"),
                               Text::tr("To go back, restore a backup"));
     }
-    return endingRequest(runs, upgrades, view.cluster, KeptEnding::RollBack);
+    return endingRequest(runs, upgrades, view.cluster, WorkKind::RollBack);
 }
 
 Text aboutLatestUpgrade(const RunService& runs, const UpgradeService& upgrades,
@@ -202,9 +157,8 @@ Text aboutLatestUpgrade(const RunService& runs, const UpgradeService& upgrades,
 {
     for (const RunSummaryPtr& each : runs.runs()) {
         if (const RunViewPtr view = each->cluster.id == cluster ? runs.view(each->id) : nullptr;
-            view
-            && (view->isUpgrade
-                || (view->rollsBack.isEmpty() && hasRollbackProcedure(upgrades, *view)))) {
+            view && view->rollsBack.isEmpty()
+            && (view->work.kind == WorkKind::Upgrade || hasRollbackProcedure(upgrades, *view))) {
             return Text::tr("To roll back the latest upgrade, choose run %1").arg(each->id.value);
         }
     }
@@ -225,7 +179,7 @@ bool offersRollback(const UpgradeService& upgrades, const run::RunView& view)
         || (!run::isEnded(view.phase) && view.phase != run::RunPhase::Paused)) {
         return false;
     }
-    return view.isUpgrade || hasRollbackProcedure(upgrades, view);
+    return view.work.kind == WorkKind::Upgrade || hasRollbackProcedure(upgrades, view);
 }
 
 bool hasRollbackProcedure(const UpgradeService& upgrades, const run::RunView& view)
@@ -258,7 +212,7 @@ Result<PlanRequest> rollbackRequest(const RunService& runs, const UpgradeService
     const auto used = procedureCalled(upgrades, plan->cluster.system, plan->procedure);
     const auto back = used ? procedureCalled(upgrades, used->system, used->rollback) : std::nullopt;
     if (!back) {
-        return view->isUpgrade
+        return view->work.kind == WorkKind::Upgrade
                    ? refuseRollback(
                        "no-rollback",
                        Text::tr("\"%1\" has no rollback procedure").arg(plan->procedureTitle),
@@ -290,50 +244,6 @@ Result<PlanRequest> rollbackRequest(const RunService& runs, const UpgradeService
 bool canRollBack(const RunService& runs, const UpgradeService& upgrades, const run::RunView& view)
 {
     return offersRollback(upgrades, view) && rollbackRequest(runs, upgrades, view.id).has_value();
-}
-
-bool hasReachedNoReturn(const run::RunView& view)
-{
-    return std::ranges::any_of(view.steps, [](const run::StepView& step) {
-        return step.isPointOfNoReturn && mayHaveActed(step);
-    });
-}
-
-Text noReturnText(const run::RunView& view)
-{
-    const auto step = std::ranges::find_if(view.steps, &run::StepView::isPointOfNoReturn);
-    if (step == view.steps.end() || view.isRolledBack || view.phase == run::RunPhase::TakenOver) {
-        return {};
-    }
-    const qsizetype number = step - view.steps.begin() + 1;
-    const Text place = step->node ? Text::tr("step %1, on %2").arg(number).arg(step->node->value)
-                                  : Text::tr("step %1").arg(number);
-    return (step->state == run::StepState::Done
-                ? Text::tr("The point of no return (%1) has been passed.")
-            : mayHaveActed(*step) ? Text::tr("The run has reached the point of no return (%1).")
-                                  : Text::tr("The point of no return (%1) has not been reached."))
-        .arg(place);
-}
-
-void applyRollback(run::RunSummary& upgrade, const run::RunSummary& rollback)
-{
-    report::markRollback(upgrade, rollback.id, rollback.phase == run::RunPhase::Succeeded);
-    if (upgrade.isRolledBack) {
-        upgrade.nodeOut.reset();
-    }
-    for (run::ObligationView& task : upgrade.obligations) {
-        // The failed node is repaired, and the steps that remained have lost their purpose.
-        if (task.isOpen() && upgrade.isRolledBack
-            && (rollback.hasRepaired(task) || task.id.startsWith(run::kRepairTask)
-                || task.id.startsWith(run::kStepTask))) {
-            task.closedAt = rollback.endedAt;
-        }
-        for (const run::ObligationView& later : rollback.obligations) {
-            if (task.isOpen() && later.id == task.id && later.node == task.node) {
-                task.closedAt = later.closedAt;
-            }
-        }
-    }
 }
 
 } // namespace quorate::service

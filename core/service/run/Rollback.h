@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/service/plan/UpgradeService.h"
+#include "core/service/run/RunEffects.h"
 #include "core/service/run/RunService.h"
 
 namespace quorate::service {
@@ -19,15 +20,6 @@ namespace quorate::service {
 /// Whether a rollback is offered and would not be refused. Reads the stored plan.
 [[nodiscard]] bool canRollBack(const RunService& runs, const UpgradeService& upgrades,
                                const run::RunView& view);
-
-[[nodiscard]] bool hasReachedNoReturn(const run::RunView& view);
-
-/// Where a run's point of no return is, and whether it has been reached. Empty if it has none.
-[[nodiscard]] Text noReturnText(const run::RunView& view);
-
-/// Adds what a later rollback means for a run, which its own journal cannot know. Call it for each
-/// rollback, the oldest first.
-void applyRollback(run::RunSummary& upgrade, const run::RunSummary& rollback);
 
 /// Whether the run's procedure has a rollback at all, or the run is one itself.
 [[nodiscard]] bool hasRollbackProcedure(const UpgradeService& upgrades, const run::RunView& view);

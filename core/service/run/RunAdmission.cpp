@@ -1,25 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/RunAdmission.h"
 
-#include "core/os/Os.h"
 #include "core/platform/LeaseRefusal.h"
 #include "core/procedure/check/Checks.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/procedure/plan/Revisions.h"
 #include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
+#include "core/service/change/BackupChanges.h"
 #include "core/service/change/Inspect.h"
 #include "core/service/cluster/CheckVerdict.h"
-#include "core/service/cluster/StatusWords.h"
 #include "core/service/plan/Admission.h"
 #include "core/service/plan/PlanNow.h"
 #include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/run/DueRun.h"
 #include "core/service/run/StoppedRun.h"
 #include "core/service/shared/Sharers.h"
-#include "core/service/team/OtherRuns.h"
+#include "core/service/work/LaterWork.h"
 
-#include <QDir>
 #include <QPointer>
 
 #include <algorithm>
@@ -27,56 +25,51 @@
 namespace quorate::service {
 namespace {
 
-std::optional<Error> refusalToStart(const procedure::Plan& plan, const ClusterStatus& status,
-                                    const platform::Platform& platform)
+std::optional<Error> refusalToStart(const procedure::Plan& plan, ClusterService& cluster,
+                                    const RunService& runs)
 {
-    if (status.readOnly) { // set by another process
-        return readOnlyError();
-    }
     // A procedure that omits the check must respect a colleague's run all the same.
-    if (auto refusal = otherRunRefusal(status, otherRunOf(status));
-        refusal
-        && std::ranges::count(plan.checks, QStringLiteral("no-foreign-work"),
-                              &procedure::CheckSpec::id)
-               == 0) {
+    const bool checksOthers = std::ranges::count(plan.checks, QStringLiteral("no-foreign-work"),
+                                                 &procedure::CheckSpec::id)
+                              > 0;
+    if (auto obstacle = obstacleTo(*cluster.status(), std::nullopt, {.other = checksOthers})) {
+        return obstacle;
+    }
+    if (auto refusal = laterWorkRefusal(runs, plan)) {
         return refusal;
     }
-    return platform::leaseRefusal(platform.capabilities());
+    return platform::leaseRefusal(cluster.platform().capabilities());
 }
 
 } // namespace
 
-Result<void> makePrivateFolder(const QString& path)
+Result<void> RunAdmission::checkNoneActive(const ClusterId& cluster, bool replacesIt) const
 {
-    if (path.isEmpty() || QDir(path).exists()) {
-        return {};
+    const ClusterService* service = m_registry.service(cluster);
+    if (service == nullptr) {
+        return fail(unknownCluster(cluster));
     }
-    if (!QDir().mkpath(path) || !os::makePrivate(path)) {
-        return fail(ErrorKind::Storage, QStringLiteral("cannot-make-folder"),
-                    Text::tr("Cannot create the folder %1").arg(path),
-                    Text::tr("Choose another folder, or check its permissions"));
-    }
-    return {};
+    const auto obstacle =
+        obstacleTo(*service->status(), replacesIt ? std::nullopt : ownRunOf(m_context, cluster),
+                   {.other = true});
+    return obstacle ? fail(*obstacle) : Result<void>();
 }
 
-Result<void> RunAdmission::checkNoneActive(const ClusterId& cluster) const
+Result<Consents> RunAdmission::judgeAnswers(const StartRequest& request,
+                                            const Admission& admission) const
 {
-    if (const auto active = m_book.activeInStore(cluster)) {
-        return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
-                    Text::tr("Run %1 is still active on this cluster").arg(active->value),
-                    Text::tr("Resume or cancel that run first"));
+    const ClusterService* service = m_registry.service(request.plan.cluster.id);
+    if (service == nullptr) {
+        return fail(unknownCluster(request.plan.cluster.id));
     }
-    return {};
+    return judgeStart(request.plan, admission, request, *service->status(), m_book.service());
 }
 
 Result<void> RunAdmission::judgeRequest(const StartRequest& request)
 {
     const procedure::Plan& plan = request.plan;
-    ClusterService* service = m_registry.service(plan.cluster.id);
-    if (!service) {
-        return fail(unknownCluster(plan.cluster.id));
-    }
-    if (auto none = checkNoneActive(plan.cluster.id); !none && !runReplacedBy(m_book, plan)) {
+    if (auto none = checkNoneActive(plan.cluster.id, runReplacedBy(m_book, plan).has_value());
+        !none) {
         return none;
     }
     if (const RunSummaryPtr other = scheduledRun(m_book.service(), plan.cluster.id);
@@ -86,12 +79,11 @@ Result<void> RunAdmission::judgeRequest(const StartRequest& request)
                         .arg(other->id.value, run::startTimeText(*other->scheduledFor)),
                     Text::tr("Cancel that run first"));
     }
-    if (service->status()->readOnly) {
-        return fail(readOnlyError());
-    }
-    if (auto allowed = admissionOf(plan).allows(request.acceptedWarnings, request.consented);
-        !allowed) {
-        return allowed;
+    // A repair's checks say more than its warnings, such as that nothing is broken or what is lost.
+    if (const auto judged =
+            isRepair(plan.purpose) ? Consents() : judgeAnswers(request, admissionOf(plan));
+        !judged) {
+        return fail(judged.error());
     }
     return checkOverrides(request.overrides).and_then([&plan] {
         return makePrivateFolder(plan.backupFolder);
@@ -198,19 +190,22 @@ void RunAdmission::verifyPackage(const StartRequest& request, Occasion occasion,
 void RunAdmission::runChecks(const StartRequest& request, Occasion occasion,
                              std::optional<Package> package, const Resolver<Examined>& out)
 {
-    ClusterService* service = m_registry.service(request.plan.cluster.id);
+    // The cluster may be removed while its hosts are asked.
+    const QPointer service = m_registry.service(request.plan.cluster.id);
     if (!service) {
         out.resolve(fail(unknownCluster(request.plan.cluster.id)));
         return;
     }
-    auto fresh = andThen(service->platform().prepare({}),
-                         [this, service](bool) { return refreshSharers(m_context, *service); });
+    auto fresh = andThen(service->platform().prepare({}), [this, service](bool) {
+        return service ? refreshSharers(m_context, *service)
+                       : ready<StatusPtr>(fail(cancelledError()));
+    });
     deliver(std::move(fresh), this, [=, this](const Result<StatusPtr>& status) {
-        if (!status) {
-            out.resolve(fail(status.error()));
+        if (!status || !service) {
+            out.resolve(fail(status ? unknownCluster(request.plan.cluster.id) : status.error()));
             return;
         }
-        if (auto refusal = refusalToStart(request.plan, **status, service->platform())) {
+        if (auto refusal = refusalToStart(request.plan, *service, m_book.service())) {
             out.resolve(fail(*std::move(refusal)));
             return;
         }
@@ -260,28 +255,34 @@ void RunAdmission::beginIfAdmitted(const StartRequest& request,
                                    const std::optional<Package>& package,
                                    const Async<Admission>& admitted, const Resolver<RunId>& out)
 {
-    deliver(admitted, this, [this, request, package, out](const Result<Admission>& admission) {
-        const auto allowed = admission.and_then([&](const Admission& found) {
-            return found.allows(request.acceptedWarnings, request.consented);
-        });
-        if (!allowed) {
-            out.resolve(fail(allowed.error()));
-            return;
-        }
-        const auto begin = [this, request, package, admission] {
-            if (request.onAdmitted) {
-                request.onAdmitted(*admission);
+    deliver(
+        admitted, this,
+        [this, request = request, package, out](const Result<Admission>& admission) mutable {
+            const auto consents = admission.and_then(
+                [&](const Admission& found) { return judgeAnswers(request, found); });
+            if (!consents) {
+                out.resolve(fail(consents.error()));
+                return;
             }
-            return m_begin(request, package);
-        };
-        deliver(
-            endRunReplacedBy(m_book, request.plan, m_end), this,
-            [this, out, begin, cluster = request.plan.cluster.id](const Result<bool>& ended) {
-                // All this took time.
-                out.resolve(
-                    ended.and_then([&](bool) { return checkNoneActive(cluster); }).and_then(begin));
-            });
-    });
+            for (const QString& id : consents->covered) { // the report lists them too
+                if (std::ranges::count(request.acceptedWarnings, id) == 0) {
+                    request.acceptedWarnings.push_back(id);
+                }
+            }
+            const auto begin = [this, request, package, admission] {
+                if (request.onAdmitted) {
+                    request.onAdmitted(*admission);
+                }
+                return m_begin(request, package);
+            };
+            deliver(
+                endRunReplacedBy(m_book, request.plan, m_end), this,
+                [this, out, begin, cluster = request.plan.cluster.id](const Result<bool>& ended) {
+                    // All this took time.
+                    out.resolve(ended.and_then([&](bool) { return checkNoneActive(cluster); })
+                                    .and_then(begin));
+                });
+        });
 }
 
 } // namespace quorate::service

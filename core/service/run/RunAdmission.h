@@ -4,11 +4,9 @@
 #include "core/procedure/check/Checks.h"
 #include "core/service/connection/ClusterRegistryImpl.h"
 #include "core/service/run/StoppedRun.h"
+#include "core/service/work/Consents.h"
 
 namespace quorate::service {
-
-/// For backups, which are as private as the rest of the home folder.
-[[nodiscard]] Result<void> makePrivateFolder(const QString& path);
 
 /// Enforces the admission (Admission.h) when a run is started, with fresh checks. Also verifies the
 /// package, and that the plan still fits. Sends no act.
@@ -40,7 +38,10 @@ private:
     };
     enum class Occasion { Request, ScheduledStart };
     [[nodiscard]] Async<Examined> examine(const StartRequest& request, Occasion occasion);
-    [[nodiscard]] Result<void> checkNoneActive(const ClusterId& cluster) const;
+    [[nodiscard]] Result<void> checkNoneActive(const ClusterId& cluster,
+                                               bool replacesIt = false) const;
+    [[nodiscard]] Result<Consents> judgeAnswers(const StartRequest& request,
+                                                const Admission& admission) const;
     [[nodiscard]] Result<void> judgeRequest(const StartRequest& request);
     void verifyPackage(const StartRequest& request, Occasion occasion,
                        const Resolver<Examined>& out);

@@ -10,7 +10,7 @@
 #include "core/service/ProcessLock.h"
 #include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/run/ReportGlue.h"
-#include "core/service/run/Rollback.h"
+#include "core/service/run/RunEffects.h"
 
 #include <QDir>
 #include <QFile>
@@ -126,11 +126,28 @@ Error unknownRun(const RunId& id)
                      Text::tr("Check the run ID in the list of runs"));
 }
 
-Result<procedure::Plan> storedPlan(const store::RunRow& row)
+Result<procedure::Plan> RunBook::storedPlan(const store::RunRow& row) const
 {
-    auto plan = procedure::planFromYaml(row.planYaml, row.id.value);
-    if (plan) {
-        procedure::applyTextSources(*plan, QJsonDocument::fromJson(row.planSources).object());
+    return procedure::planFromYaml(row.planYaml, row.id.value).map([&](procedure::Plan plan) {
+        procedure::applyTextSources(plan, QJsonDocument::fromJson(row.planSources).object());
+        return withWork(std::move(plan));
+    });
+}
+
+procedure::Plan RunBook::withWork(procedure::Plan plan) const
+{
+    if (plan.work) {
+        return plan;
+    }
+    const auto [known, isNew] = m_workOfProcedures.try_emplace(plan.procedure);
+    if (isNew) {
+        for (const auto& each : readProcedures(m_context, plan.cluster.system.id).procedures) {
+            m_workOfProcedures[each.id] = each.work;
+        }
+    }
+    if (known->second) {
+        plan.work = procedure::plannedWork(*known->second, plan);
+        plan.work->nodes = plan.order; // which of them were asked for was not stored
     }
     return plan;
 }

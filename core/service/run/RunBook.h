@@ -13,8 +13,6 @@ namespace quorate::service {
 
 [[nodiscard]] RunId newRunId();
 [[nodiscard]] Error unknownRun(const RunId& id);
-/// The run's plan, with the sources of its texts.
-[[nodiscard]] Result<procedure::Plan> storedPlan(const store::RunRow& row);
 /// The view with obligations that were restored by hand shown as closed. The journal does not
 /// record those.
 [[nodiscard]] RunViewPtr shownView(const store::RunRow& row, const RunViewPtr& view);
@@ -71,6 +69,10 @@ public:
     [[nodiscard]] Result<void> confirmRestored(const RunId& id);
     [[nodiscard]] Async<QStringList> exportReport(RunId id, QString folder, Pool& pool);
     [[nodiscard]] QString reportHtml(const RunId& id) const;
+    /// The run's plan, with the sources of its texts.
+    [[nodiscard]] Result<procedure::Plan> storedPlan(const store::RunRow& row) const;
+    /// Gives the plan of an earlier release the work of its procedure.
+    [[nodiscard]] procedure::Plan withWork(procedure::Plan plan) const;
 
 private:
     void readJournal(Entry& entry) const;
@@ -88,6 +90,7 @@ private:
     std::function<bool(const RunId&)> m_isOurs;
     mutable std::vector<Entry> m_entries;
     mutable run::ReplayCache m_replays;
+    mutable std::map<ProcedureId, std::optional<procedure::Work>> m_workOfProcedures;
 };
 
 } // namespace quorate::service

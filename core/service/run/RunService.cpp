@@ -26,6 +26,16 @@ bool completes(const run::RunSummary& later, const run::RunSummary& earlier,
 
 } // namespace
 
+std::optional<OwnRun> ownRunOf(const RunService& runs, const ClusterId& cluster)
+{
+    const std::optional<RunId> id = runs.activeRun(cluster);
+    if (!id) {
+        return std::nullopt;
+    }
+    const RunViewPtr view = runs.view(*id);
+    return OwnRun{*id, view && view->phase != run::RunPhase::Paused};
+}
+
 RunSummaryPtr scheduledRun(const RunService& runs, const ClusterId& cluster)
 {
     for (const RunSummaryPtr& each : runs.runs()) {

@@ -4,6 +4,8 @@
 #include "core/base/Async.h"
 #include "core/procedure/Plan.h"
 #include "core/run/RunView.h"
+#include "core/service/change/Obstacle.h"
+#include "core/service/run/Answers.h"
 
 #include <QObject>
 
@@ -16,7 +18,6 @@ struct Inheritance;
 
 namespace quorate::service {
 
-struct Admission;
 class TakeOvers;
 
 using RunSummaryPtr = std::shared_ptr<const run::RunSummary>;
@@ -26,19 +27,11 @@ using RunViewPtr = std::shared_ptr<const run::RunView>;
 /// never. Our own choice: re-reading a 10 GB package before resuming takes about 20 s.
 inline constexpr Seconds kTakenUpLimit{120};
 
-struct StartRequest {
-    procedure::Plan plan;
-    std::vector<QString> acceptedWarnings; ///< ids; every warning of the plan must be among them
-    bool consented = false; ///< the operator typed the consent, where users are cut off
-    QString startedBy;
-    std::function<void(const Admission&)> onAdmitted{}; ///< called just before the run begins
-    QStringList overrides{};     ///< the checks that the operator overrides by name
+/// Only WorkDriver starts a run with one (tests/tidy).
+struct StartRequest : Answers {
+    procedure::Plan plan{};
     QStringList knownWarnings{}; ///< set by the admission; see run::event::Started
     std::shared_ptr<const run::Inheritance> inherited{}; ///< set by TakeOvers
-    /// Gets the results of the checks, also if they block the run.
-    std::function<void(const std::vector<procedure::CheckResult>&)> onChecked{};
-    /// The results that the operator saw when choosing `overrides`; nullopt: those of the start.
-    std::optional<std::vector<procedure::CheckResult>> shownChecks{};
     QStringList findings{}; ///< what `overrides` cover; set by the admission
 };
 
@@ -61,9 +54,9 @@ public:
     /// The cluster's unfinished run, as last read. It is available through view(). A scheduled run
     /// counts only once it has begun.
     [[nodiscard]] virtual std::optional<RunId> activeRun(const ClusterId& cluster) const = 0;
-    /// Precondition errors: those of Admission::allows, "run-active", "lease-held",
-    /// "package-changed" (the file on disk is no longer the planned one),
-    /// "read-only".
+    /// Precondition errors: those of Consents::judge and laterWorkRefusal, the first blocker,
+    /// "run-active", "lease-held", "package-changed" (the file on disk is no longer the planned
+    /// one), "read-only".
     [[nodiscard]] virtual Async<RunId> start(StartRequest request) = 0;
     /// Accepts only commands in `RunView::offers`; otherwise Precondition "not-offered". If no
     /// process drives the run, this one takes it over and reports later errors via `commandFailed`.
@@ -135,6 +128,8 @@ Q_SIGNALS:
 
 /// The cluster's scheduled run that has not begun, or null.
 [[nodiscard]] RunSummaryPtr scheduledRun(const RunService& runs, const ClusterId& cluster);
+/// The cluster's unfinished run, as last read.
+[[nodiscard]] std::optional<OwnRun> ownRunOf(const RunService& runs, const ClusterId& cluster);
 /// The node that is out, if cancelling the run brings it back. Returns nullopt for a null view.
 [[nodiscard]] std::optional<NodeId> backByCancel(const RunViewPtr& view);
 /// Titles of the run's open obligations, in order.

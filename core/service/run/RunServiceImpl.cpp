@@ -102,8 +102,8 @@ RunServiceImpl::RunServiceImpl(Context& context, ClusterRegistryImpl& registry, 
         return begin(id, request, std::nullopt);
     })
 {
-    m_context.hasActiveRun = [this](const ClusterId& cluster) {
-        return m_book.activeInStore(cluster).has_value();
+    m_context.activeRun = [this](const ClusterId& cluster) {
+        return m_book.activeInStore(cluster);
     };
     m_context.isRunMoving = [this](const ClusterId& cluster) {
         const auto active = m_book.activeInStore(cluster);
@@ -140,7 +140,7 @@ RunServiceImpl::~RunServiceImpl()
     for (const auto& [id, driven] : m_driven) {
         driven.runner->saveSamples();
     }
-    m_context.hasActiveRun = {};
+    m_context.activeRun = {};
     m_context.isRunMoving = {};
     m_context.ownHold = {};
 }
@@ -261,7 +261,7 @@ Result<RunId> RunServiceImpl::begin(const RunId& id, const StartRequest& request
     row.planSources =
         QJsonDocument(procedure::textSources(request.plan)).toJson(QJsonDocument::Compact);
     // Lock before storing the run, so other processes never see it without a driver.
-    auto driven = drive(row, request.plan, std::move(package));
+    auto driven = drive(row, m_book.withWork(request.plan), std::move(package));
     if (!driven) {
         return fail(std::move(driven).error());
     }
@@ -351,7 +351,7 @@ Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
 Result<void> RunServiceImpl::takeUp(const store::RunRow& row, run::RunCommand command,
                                     const std::optional<QString>& value)
 {
-    auto plan = storedPlan(row);
+    auto plan = m_book.storedPlan(row);
     if (!plan) {
         return fail(std::move(plan).error());
     }
@@ -524,7 +524,7 @@ void RunServiceImpl::endReplacedRuns(const ClusterId& cluster)
         if (highest.number <= entry.view->lineage.epoch) {
             continue;
         }
-        const auto driven = storedPlan(entry.row).and_then(
+        const auto driven = m_book.storedPlan(entry.row).and_then(
             [&](const procedure::Plan& plan) { return drive(entry.row, plan, std::nullopt); });
         if (driven
             && !((*driven)->runner->load(&m_book.replays())

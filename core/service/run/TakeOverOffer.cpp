@@ -4,6 +4,7 @@
 #include "core/domain/FindStaged.h"
 #include "core/run/Checkpoint.h"
 #include "core/service/change/BackupChanges.h"
+#include "core/service/change/Obstacle.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/plan/PlanNow.h"
 #include "core/service/plan/SavedPlan.h"
@@ -121,14 +122,9 @@ Result<OtherRunPtr> runToTakeOver(const Context& context, const ClusterStatus& s
                                   const RunId& id)
 {
     const OtherRunPtr other = id.isEmpty() ? otherRunOf(status) : otherRunOf(status, id);
-    if (status.readOnly) {
-        return fail(readOnlyError());
-    }
-    if (context.hasActiveRun(status.identity.id)) {
-        return fail(
-            ErrorKind::Precondition, QStringLiteral("run-active"),
-            Text::tr("You have an unfinished run of your own on %1").arg(status.identity.name),
-            Text::tr("Resume or cancel that run first"));
+    if (auto obstacle =
+            obstacleTo(status, ownRunOf(context, status.identity.id), {.other = true})) {
+        return fail(*std::move(obstacle));
     }
     if (!other) {
         return fail(ErrorKind::NotFound, QStringLiteral("run-unknown"),

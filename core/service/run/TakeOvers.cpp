@@ -3,11 +3,11 @@
 
 #include "core/run/Checkpoint.h"
 #include "core/run/HostChecks.h"
+#include "core/service/change/BackupChanges.h"
 #include "core/service/change/Inspect.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/plan/UpgradeServiceImpl.h"
-#include "core/service/run/RunAdmission.h"
 #include "core/service/run/Salvage.h"
 #include "core/service/shared/Sharers.h"
 

@@ -62,7 +62,7 @@ CheckResult sharerCanSpareHost(const Context& context, const Sharer& sharer,
                   .arg(Text::list(leavingToo));
     } else if (status->readOnly) {
         why = Text::tr("That cluster is read-only. Allow changes to it first");
-    } else if (context.hasActiveRun && context.hasActiveRun(status->identity.id)) {
+    } else if (context.hasActiveRun(status->identity.id)) {
         why = Text::tr("A run on that cluster has not finished. Wait for it, or cancel it");
     } else if (const OtherRunPtr other = otherRunUnderWay(*status)) {
         why = other->headline();

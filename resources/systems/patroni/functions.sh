@@ -380,6 +380,17 @@ patroni_read() {
   [ -f "$data/PG_VERSION" ] && owner=$(stat -Lc %u "$data")
 }
 
+# A major upgrade of PostgreSQL changes the paths in Patroni's file. It may have been a colleague's, so the host is asked.
+patroni_check_restored_paths() {
+  saved=$(secured_folder "$target_version")/configuration$(readlink -m -- "$config_file")
+  [ -n "$config_file" ] && [ -e "$saved" ] && patroni_read || not_applicable
+  major=$(cat "$data/PG_VERSION") config_file=$saved
+  patroni_read && [ "$(cat "$data/PG_VERSION")" = "$major" ] ||
+    die "The rollback would restore the data folder \"$data\", which has no data of PostgreSQL $major."
+  [ -z "$bin" ] || "$bin/postgres" -V 2>/dev/null | grep -q ") ${major}[^0-9]" ||
+    die "The rollback would restore the programs in $bin, which are not those of PostgreSQL $major."
+}
+
 # Like patroni_read, for a replica whose data folder may be empty.
 patroni_read_data_folder() { patroni_read || [ -n "$data" ] || fail_unknown "$config_file names no data folder."; }
 

@@ -258,6 +258,11 @@ preflight:
         [ -z "$running" ] || [ "$running" = "$(patroni_option "$field" || echo "$running")" ] || die "$config_file changes the $field; Patroni is running with \"$running\"."
       done
     cure: Correct the configuration, and test it with patroni --validate-config.
+  restored-paths:
+    title: The configuration that a rollback restores still fits the data
+    run: patroni_check_restored_paths
+    cure: PostgreSQL has had a major upgrade since. Install the former Patroni yourself, and keep today's configuration.
+    before: [roll-back]
   postgresql-configuration:
     title: PostgreSQL accepts its configuration, libraries and certificates
     run: patroni_needs_database; postgres_validate

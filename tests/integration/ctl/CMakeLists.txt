@@ -19,6 +19,7 @@ quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 
     RunTest.cpp
     SameNameTest.cpp
     SignalTest.cpp
+    StartTest.cpp
     StatusTest.cpp
     TasksTest.cpp
     UndoneWorkTest.cpp

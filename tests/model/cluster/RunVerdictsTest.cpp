@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/service/alert/DoneWork.h"
+#include "core/service/alert/WorkAlerts.h"
 #include "core/service/run/NodeProgress.h"
 #include "core/service/run/TimeLeft.h"
 #include "tests/fixtures/CancelledRestart.h"
@@ -48,15 +48,22 @@ TEST(DoneWork, AGoodRunEndsOnlyTheRefusalsThatItCovers)
     run::RunView view = fixtures::cancelledRestart();
     UpdateSurvey updates;
     const auto work = [&] {
-        return workDoneBy(view, status, nullptr, updates).section(u"/undone/"_s, 1).toStdString();
+        const auto done = workDoneBy(view, status, updates);
+        return done ? needsEndedBy(status.identity.id, *done)
+                          .last()
+                          .section(u"/undone/"_s, 1)
+                          .toStdString()
+                    : "";
     };
     view.phase = run::RunPhase::Succeeded;
-    EXPECT_EQ(work(), "") << "a restart";
-    view.isUpgrade = true;
+    EXPECT_EQ(work(), "restart:");
+    view.work.kind = procedure::WorkKind::Other;
+    EXPECT_EQ(work(), "");
+    view.work.kind = procedure::WorkKind::Upgrade;
     EXPECT_EQ(work(), "upgrade");
-    view.method = ProcedureId{u"etcd-patch-os"_s};
+    view.work.kind = procedure::WorkKind::Patch;
     EXPECT_EQ(work(), "patch");
-    view.order = {NodeId{u"kv-2"_s}, NodeId{u"kv-1"_s}};
+    view.work.nodes = view.order = {NodeId{u"kv-2"_s}, NodeId{u"kv-1"_s}};
     EXPECT_EQ(work(), "patch/kv-1,kv-2");
     updates = {{.node = NodeId{u"kv-3"_s}, .indexedAt = fixtures::sceneTime()}};
     EXPECT_EQ(work(), "patch") << "kv-3 needed nothing";

@@ -88,7 +88,7 @@ TEST_F(ByKeyboard, TheGuidedUpgradeFromThePackageToItsStart)
     key(Qt::Key_Return);
     ASSERT_TRUE(tabTo("Stage package", QAccessible::Button));
     key(Qt::Key_Return);
-    ASSERT_TRUE(test::waitUntil([&] { return controller.files().isStaged(); }));
+    ASSERT_TRUE(test::waitUntil([&] { return controller.staging().isStaged(); }));
     EXPECT_FALSE(heard().startsWith(QStringLiteral("Upgrade")))
         << "one more Enter must not start it";
     EXPECT_TRUE(heard().startsWith(QStringLiteral("The package is staged and verified")))

@@ -1,12 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_test(NAME ui_window LABEL ui GUI SHARDS 2 TIMEOUT 600
   SOURCES
+    ../../sim/SimRuns.cpp
+    ../../unit/run/RunPlans.cpp
     ActivityTest.cpp
     AlertsTest.cpp
     ByKeyboardTest.cpp
     ConnectTest.cpp
     DiscoverTest.cpp
     EnvironmentTest.cpp
+    EveryStartTest.cpp
     GateRefusalTest.cpp
     HomeTest.cpp
     KeyboardTest.cpp

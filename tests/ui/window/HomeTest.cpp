@@ -238,7 +238,7 @@ TEST_F(Home, TheWizardItsConsentsAndItsStagingStayWhenAnotherClusterIsLookedAt)
     window->showCluster(first());
     EXPECT_EQ(window->upgradePane().wizard(), wizard);
     EXPECT_TRUE(wizard->isVisible());
-    EXPECT_TRUE(controller.files().isStaging());
+    EXPECT_TRUE(controller.staging().isStaging());
     EXPECT_TRUE(controller.hasConsent());
 }
 

@@ -29,7 +29,9 @@ protected:
         if (!upgrades.nextPlan) {
             return upgrades.nextPlan.error().code.toStdString();
         }
-        const auto allowed = service::admit(*upgrades.nextPlan, {}, {}).value().allows({}, false);
+        const auto allowed = service::judgeStart(*upgrades.nextPlan,
+                                                 service::admit(*upgrades.nextPlan, {}, {}).value(),
+                                                 {}, night->status(), runs);
         EXPECT_TRUE(allowed) << allowed.error().message.english().toStdString();
         QStringList words{upgrades.nextPlan->targetVersion.toString()};
         std::ranges::transform(upgrades.nextPlan->order, std::back_inserter(words), &NodeId::value);
@@ -154,6 +156,19 @@ TEST_F(RunRollback, ThePlanOpensAtItsSummaryAndProposesThePauseInProduction)
     EXPECT_FALSE(find<QWidget>("planSummary")->visibleRegion().isEmpty());
     ASSERT_TRUE(press("pauseAtNoReturnCheck"));
     EXPECT_FALSE(wizard().plan()->pausesAtNoReturn);
+}
+
+TEST_F(RunRollback, AClusterWithoutAnEnvironmentPausesAsProductionDoes)
+{
+    for (const Environment environment : {Environment::Untagged, Environment::Test}) {
+        service::ClusterStatus status = night->status();
+        status.identity.environment = environment;
+        fixtures::FixtureClusterService cluster(status);
+        open(status);
+        UpgradeController(*context, cluster, nullptr).makePlan();
+        EXPECT_EQ(upgrades.asked.back().pausesAtNoReturn, environment == Environment::Untagged);
+        window.reset();
+    }
 }
 
 TEST_F(RunRollback, IsRecommendedUnlessTheHostIsAtFault)

@@ -233,7 +233,7 @@ TEST_F(Wizard, UsersCutOffNeedTheTypedConsent)
     toPlan();
     acceptAll();
     ASSERT_TRUE(next() && press("stagingButton"));
-    ASSERT_TRUE(test::waitUntil([&] { return controller().files().isStaged(); }));
+    ASSERT_TRUE(test::waitUntil([&] { return controller().staging().isStaged(); }));
     EXPECT_FALSE(controller().canGoOn());
     find<QLineEdit>("consentEdit")->setText(QStringLiteral("yes"));
     EXPECT_FALSE(controller().canGoOn());
@@ -269,16 +269,16 @@ TEST_F(Wizard, StagingStopsAndGoesOnAndThenTheRunStarts)
     upgrades.holdStaging = true;
     EXPECT_EQ(find<ProgressRow>("staging-node-1")->figures(), QStringLiteral("Not staged"));
     press("stagingButton");
-    EXPECT_TRUE(controller().files().isStaging());
+    EXPECT_TRUE(controller().staging().isStaging());
     EXPECT_EQ(find<ProgressRow>("staging-node-1")->figures(), QStringLiteral("Waiting"));
     press("stagingButton");
-    ASSERT_TRUE(test::waitUntil([&] { return !controller().files().isStaging(); }));
-    EXPECT_FALSE(controller().files().isStaged());
+    ASSERT_TRUE(test::waitUntil([&] { return !controller().staging().isStaging(); }));
+    EXPECT_FALSE(controller().staging().isStaged());
     EXPECT_FALSE(controller().problem().has_value());
     EXPECT_FALSE(controller().canGoOn());
     upgrades.holdStaging = false;
     press("stagingButton");
-    ASSERT_TRUE(test::waitUntil([&] { return controller().files().isStaged(); }));
+    ASSERT_TRUE(test::waitUntil([&] { return controller().staging().isStaged(); }));
     runs.add(fixtures::runAtNodeTwo());
     ASSERT_TRUE(press("wizardNextButton"));
     ASSERT_EQ(runs.started.size(), 1U);
@@ -300,7 +300,7 @@ TEST_F(Wizard, TheTypedConsentNeedsNoTickAndAPracticeClusterStagesByItself)
     acceptAll();
     find<QLineEdit>("consentEdit")->setText(QStringLiteral("gateway-prod"));
     ASSERT_TRUE(next());
-    EXPECT_TRUE(test::waitUntil([&] { return controller().files().isStaged(); }));
+    EXPECT_TRUE(test::waitUntil([&] { return controller().staging().isStaged(); }));
     EXPECT_TRUE(runs.started.empty());
 }
 
@@ -339,7 +339,7 @@ TEST_F(Wizard, WhatIsToldOfStagingAfterItWasLeftReachesNobody)
     press("stagingButton");
     dialogs.confirmAnswers = {false, true};
     press("wizardCloseButton");
-    EXPECT_TRUE(controller().files().isStaging()) << "only a yes ends it";
+    EXPECT_TRUE(controller().staging().isStaging()) << "only a yes ends it";
     press("wizardCloseButton");
     ASSERT_TRUE(test::waitUntil([&] { return window->upgradePane().wizard() == nullptr; }));
     platform::StagingProgress late; // a server's end comes when the wizard has gone

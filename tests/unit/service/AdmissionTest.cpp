@@ -2,6 +2,7 @@
 // What blocks a run and what needs consent, for the window and the command line.
 #include "core/service/plan/Admission.h"
 
+#include "core/service/work/Consents.h"
 #include "tests/support/Test.h"
 #include "tests/unit/run/RunPlans.h"
 
@@ -11,7 +12,12 @@ namespace {
 QString refusalOf(const Admission& admission, const std::vector<QString>& accepted = {},
                   bool isConfirmed = true)
 {
-    const Result<void> allowed = admission.allows(accepted, isConfirmed);
+    if (!admission.blockers.empty()) {
+        return admission.blockers.front().code;
+    }
+    const Result<void> allowed =
+        consentsFor({}, admission, {})
+            .judge({.acceptedWarnings = accepted, .consented = isConfirmed});
     return allowed ? QString() : allowed.error().code;
 }
 

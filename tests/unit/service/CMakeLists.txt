@@ -10,6 +10,7 @@ quorate_test(NAME service_unit IN service_tests LABEL unit TIMEOUT 1200
     ClusterIdentityTest.cpp
     ClusterSettingsTest.cpp
     ConnectFormTest.cpp
+    ConsentsTest.cpp
     DispatcherTest.cpp
     DoorsTest.cpp
     HistoryKeeperTest.cpp
@@ -30,6 +31,8 @@ quorate_test(NAME service_unit IN service_tests LABEL unit TIMEOUT 1200
     StatusWordsTest.cpp
     TrustTest.cpp
     WatchLockTest.cpp
+    WorkDriverTest.cpp
+    WorkTest.cpp
   LINKS quorate::fixtures quorate::service quorate::simulate quorate::transport_support)
 quorate_test(NAME run_hold IN integration_tests LABEL integration TIMEOUT 300
   SOURCES

@@ -31,7 +31,9 @@ protected:
                 world, request.leaseNamespace.isEmpty() ? text("default") : request.leaseNamespace);
         };
         context->reach = [](const ReachRequest&) { return ready<bool>(true); };
-        context->hasActiveRun = [this](const ClusterId&) { return runIsActive; };
+        context->activeRun = [this](const ClusterId&) {
+            return runIsActive ? std::optional(RunId{text("7f3a")}) : std::nullopt;
+        };
         restart();
     }
     void TearDown() override { registry.reset(); }

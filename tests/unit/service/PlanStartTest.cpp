@@ -128,7 +128,7 @@ protected:
     /// What starting it says; "started" when it does.
     QString startOf(const procedure::Plan& planned)
     {
-        StartRequest request{.plan = planned, .acceptedWarnings = {}, .consented = true};
+        StartRequest request{{.consented = true}, planned};
         for (const procedure::PlanWarning& warning : planned.warnings) {
             request.acceptedWarnings.push_back(warning.id);
         }
@@ -167,7 +167,7 @@ TEST_F(PlanStart, OnlyWhatIsPlannedNowIsCarriedOut)
 TEST_F(PlanStart, TheCallerLearnsWhichChecksRefusedIt)
 {
     writeProcedure(QByteArray(kProcedure).replace("checks: []", "checks: [all-nodes-ready]"));
-    StartRequest request{.plan = plan().value(), .acceptedWarnings = {}, .consented = true};
+    StartRequest request{{.consented = true}, plan().value()};
     std::ranges::transform(request.plan.warnings, std::back_inserter(request.acceptedWarnings),
                            &procedure::PlanWarning::id);
     cluster.nodes.back().last.value().self.state = NodeState::NotReady;

@@ -327,7 +327,7 @@ std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& resul
             row.state = {Glyph::Ring, Tone::Muted, QObject::tr("Not verified")};
         } else if (result.severity == Severity::Info) {
             row.state = {Glyph::Info, Tone::Accent, QObject::tr("Note")};
-        } else if (UpgradeController::isSettledByStaging(result)) {
+        } else if (service::isSettledByStaging(result)) {
             row.state = {Glyph::Ring, Tone::Muted, QObject::tr("Pending")};
         } else if (result.blocks() && overrides.contains(result.id)) {
             row.overridable = result.id;

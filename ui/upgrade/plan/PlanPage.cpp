@@ -70,7 +70,7 @@ std::vector<procedure::CheckResult> openChecks(const UpgradeController& wizard)
 {
     auto results =
         service::withExcused(service::withoutNeverVerifiable(wizard.checks()), wizard.overrides());
-    std::erase_if(results, &UpgradeController::isSettledByStaging);
+    std::erase_if(results, service::isSettledByStaging);
     return results;
 }
 
@@ -119,7 +119,7 @@ std::vector<KeyValueItem> planFacts(const UpgradeController& wizard, const proce
     const auto timeText = [now](const std::optional<TimePoint>& at) {
         return at ? sensibleTimeText(*at, now) : QString();
     };
-    const bool hurts = disconnectsUsers(plan) || plan.hasOutage();
+    const bool hurts = service::disconnectsUsers(plan) || plan.hasOutage();
     std::vector<KeyValueItem> facts{
         {PlanPage::tr("Method"), plan.installs() ? plan.procedureTitle.translated() : QString()},
         {PlanPage::tr("Order"), summary.order.translated()},

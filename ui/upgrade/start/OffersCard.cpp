@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/start/OffersCard.h"
 
-#include "core/domain/KeptNode.h"
 #include "core/product/RepositoryState.h"
 #include "core/product/UpdateBoard.h"
-#include "core/product/VersionOffers.h"
 #include "core/service/alert/UpdateWatch.h"
-#include "core/service/plan/Patching.h"
+#include "core/service/plan/UpgradeService.h"
 #include "ui/cluster/Practice.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/theme/Restyle.h"
@@ -20,129 +18,25 @@
 namespace quorate::ui {
 namespace {
 
-bool isSecurityFix(const UpdateSurvey& hosts, const QString& package, const QString& version)
-{
-    return std::ranges::any_of(hosts, [&](const HostUpdates& host) {
-        return std::ranges::any_of(host.updates, [&](const PackageUpdate& update) {
-            return update.isSecurity && update.name == package && update.to == version;
-        });
-    });
-}
+using procedure::WorkKind;
+using service::WorkOffer;
 
-void addVersionOffers(const UpdateSurvey& hosts, std::vector<UpgradeOffer>& offers)
+QString actionOf(const WorkOffer& offer)
 {
-    for (const product::VersionOffer& offer : product::versionOffers(hosts)) {
-        const Component& component = offer.component;
-        for (const QString& version :
-             {offer.latest(), component.otherSeries.isEmpty() ? offer.beyondSeries() : QString()}) {
-            if (version.isEmpty()) {
-                continue;
-            }
-            offers.push_back(
-                {QStringLiteral("%1 %2 → %3")
-                     .arg(component.title.isEmpty() ? offer.package : component.title.translated(),
-                          offer.installed.first(), version),
-                 version == offer.latest()
-                     ? QString()
-                     : OffersCard::tr("A newer series. Read its release notes first."),
-                 isSecurityFix(hosts, offer.package, version) ? OffersCard::tr("security")
-                                                              : QString(),
-                 OffersCard::tr("Upgrade…"), component.procedure, version});
-        }
+    switch (offer.work.kind) {
+    case WorkKind::Rehearse: return OffersCard::tr("Rehearse…");
+    case WorkKind::Finish: return OffersCard::tr("Finish upgrade…");
+    case WorkKind::RollBack: return OffersCard::tr("Roll back…");
+    case WorkKind::Patch: return OffersCard::tr("Patch…");
+    default: return OffersCard::tr("Upgrade…");
     }
 }
 
-/// The upgrade can be planned only with the result of a rehearsal, which therefore comes first.
-void addSeriesOffers(const product::VersionOffer& offer,
-                     const std::vector<procedure::Procedure>& procedures,
-                     const ClusterSnapshot& snapshot, std::vector<UpgradeOffer>& offers)
+QString buttonNameOf(const WorkOffer& offer)
 {
-    const auto upgrade =
-        std::ranges::find(procedures, offer.component.seriesProcedure, &procedure::Procedure::id);
-    if (upgrade == procedures.end() || offer.installed.isEmpty()) {
-        return;
-    }
-    for (const QString& series : offer.newerSeries) {
-        const QString result = rehearsalResult(snapshot, series);
-        const bool isReady = upgrade->rehearsal.isEmpty() || !result.isEmpty();
-        UpgradeOffer row{
-            .title =
-                QStringLiteral("%1 %2 → %3")
-                    .arg(offer.component.title.translated(),
-                         seriesOf(offer.installed.first(), offer.component.seriesNumbers), series),
-            .detail =
-                result.isEmpty()
-                    ? OffersCard::tr("A new major version. A rehearsal shows what would fail and "
-                                     "how long the outage would be, and leaves the service alone.")
-                    : OffersCard::tr("Rehearsed. Expected outage: %1.").arg(result),
-            .version = series};
-        if (!upgrade->rehearsal.isEmpty()) {
-            row.action = OffersCard::tr("Rehearse…");
-            row.procedure = upgrade->rehearsal;
-            row.isSecondary = isReady;
-            offers.push_back(row);
-            row.continuesRow = true;
-        }
-        if (isReady) {
-            row.action = OffersCard::tr("Upgrade…");
-            row.procedure = upgrade->id;
-            row.isSecondary = false;
-            offers.push_back(row);
-        }
-    }
-}
-
-std::vector<UpgradeOffer> endingOffers(const KeptNode& kept, TimePoint now)
-{
-    return {{.title = kept.sentence(now).translated(),
-             .detail = OffersCard::tr("After finishing, you cannot roll back. Rolling back loses "
-                                      "every write since the upgrade."),
-             .action = OffersCard::tr("Finish upgrade…"),
-             .ending = service::KeptEnding::Finish},
-            {.action = OffersCard::tr("Roll back…"),
-             .ending = service::KeptEnding::RollBack,
-             .continuesRow = true}};
-}
-
-void addPatchOffer(const UpdateSurvey& hosts, const ProcedureId& procedure, TimePoint now,
-                   std::vector<UpgradeOffer>& offers)
-{
-    QSet<QString> packages;
-    QSet<QString> fixes;
-    UpgradeOffer offer{.action = OffersCard::tr("Patch…"), .procedure = procedure};
-    for (const HostUpdates& host : hosts) {
-        for (const PackageUpdate& update : host.withState(PackageUpdate::State::Ready)) {
-            packages.insert(update.name);
-            if (update.isSecurity) {
-                fixes.insert(update.name);
-            }
-        }
-        if (product::needsPatching(host) || !product::doubtAbout(host, now).isEmpty()) {
-            offer.nodes.push_back(host.node);
-        }
-    }
-    const auto reboots = std::ranges::count_if(hosts, &HostUpdates::needsReboot);
-    offer.title =
-        Text::tr("%n operating system updates", "%n operating system update", packages.size())
-            .translated();
-    offer.detail =
-        reboots == 0
-            ? QString()
-            : Text::tr("%n hosts need a reboot", "%n host needs a reboot", reboots).translated();
-    offer.tag = fixes.isEmpty() ? QString() : OffersCard::tr("%1 security").arg(fixes.size());
-    if (packages.isEmpty()) {
-        offer.title = std::exchange(offer.detail, {});
-    }
-    if (!offer.title.isEmpty()) {
-        offers.push_back(offer);
-    }
-}
-
-QString buttonNameOf(const UpgradeOffer& offer)
-{
-    if (offer.ending) {
-        return *offer.ending == service::KeptEnding::Finish ? u"finishUpgradeButton"_s
-                                                            : u"rollBackToKeptButton"_s;
+    if (offer.work.releasesKeptNode()) {
+        return offer.work.kind == WorkKind::Finish ? u"finishUpgradeButton"_s
+                                                   : u"rollBackToKeptButton"_s;
     }
     return offer.procedure.isEmpty() ? u"installPracticeButton"_s
                                      : QString(u"install-"_s + offer.procedure.value);
@@ -192,34 +86,20 @@ void OffersCard::showCluster(service::ClusterService* cluster, bool mayStart)
     const bool hasRepositories =
         m_context.updates != nullptr && service::listsUpdates(cluster->platform().capabilities());
     m_cluster = status->identity.id;
-    std::vector<UpgradeOffer> offers;
+    std::vector<WorkOffer> offers;
     if (hasRepositories) {
         const UpdateSurvey& hosts = m_context.updates->of(m_cluster);
-        addVersionOffers(hosts, offers);
-        const auto procedures = m_context.upgrades.procedures(status->identity.system);
-        if (const ProcedureId patch = service::patchProcedureOf(status->identity.system);
-            std::ranges::count(procedures, patch, &procedure::Procedure::id) > 0) {
-            addPatchOffer(hosts, patch, now, offers);
-        }
-        std::ranges::stable_sort(offers, {},
-                                 [](const UpgradeOffer& offer) { return offer.tag.isEmpty(); });
-        if (const auto kept = keptNodeIn(*status->snapshot)) {
-            std::ranges::copy(endingOffers(*kept, now), std::inserter(offers, offers.begin()));
-        } else {
-            for (const product::VersionOffer& offer : product::versionOffers(hosts)) {
-                addSeriesOffers(offer, procedures, *status->snapshot, offers);
-            }
-        }
+        offers = service::offersFor(*status->snapshot, hosts,
+                                    m_context.upgrades.procedures(status->identity.system), now);
         m_state->setText(m_isRefreshing
                              ? tr("Refreshing the package indexes…")
                              : product::repositoryState(hosts, !offers.empty(), now).translated());
         m_state->setTone(product::blockedFixesText(hosts).isEmpty() ? Tone::Muted : Tone::Warn);
     } else if (const QString version = practiceVersionOffered(m_context, *cluster);
                !version.isEmpty()) {
-        offers.push_back({tr("Version %1").arg(version),
-                          tr("A practice package, made on this computer."),
-                          {},
-                          tr("Upgrade…")});
+        offers.push_back({.work = {.kind = WorkKind::Upgrade},
+                          .title = Text::tr("Version %1").arg(version),
+                          .detail = Text::tr("A practice package, made on this computer.")});
     }
     m_card->setTitle(hasRepositories ? tr("Available from the hosts' repositories")
                                      : tr("Available"));
@@ -238,22 +118,22 @@ void OffersCard::showCluster(service::ClusterService* cluster, bool mayStart)
     setOffers(std::move(offers));
 }
 
-void OffersCard::setOffers(std::vector<UpgradeOffer> offers)
+void OffersCard::setOffers(std::vector<WorkOffer> offers)
 {
     if (offers == m_offers) {
         return;
     }
     m_offers = std::move(offers);
     discardWidgets(*m_rows->layout());
-    const auto first = std::ranges::find(m_offers, false, &UpgradeOffer::isSecondary);
+    const auto first = std::ranges::find(m_offers, false, &WorkOffer::isSecondary);
     QGridLayout* row = nullptr;
     for (auto offer = m_offers.begin(); offer != m_offers.end(); ++offer) {
-        row = offer->continuesRow && row != nullptr ? row : addRow(*offer);
+        row = row != nullptr && offer[-1].title == offer->title ? row : addRow(*offer);
         addButton(*row, *offer, offer == first);
     }
 }
 
-QGridLayout* OffersCard::addRow(const UpgradeOffer& offer)
+QGridLayout* OffersCard::addRow(const WorkOffer& offer)
 {
     const Theme& theme = m_context.theme;
     auto* row = new QWidget(m_rows);
@@ -261,26 +141,28 @@ QGridLayout* OffersCard::addRow(const UpgradeOffer& offer)
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setVerticalSpacing(0);
     grid->setColumnStretch(0, 1);
-    auto* title = new TextLabel(theme, TextStyle::SentenceStrong, offer.title, row);
-    auto* detail = new TextLabel(theme, TextStyle::Body, offer.detail, row, Tone::Muted);
+    auto* title = new TextLabel(theme, TextStyle::SentenceStrong, offer.title.translated(), row);
+    auto* detail =
+        new TextLabel(theme, TextStyle::Body, offer.detail.translated(), row, Tone::Muted);
     title->setWordWrap(true);
     detail->setWordWrap(true);
     detail->setVisible(!offer.detail.isEmpty());
     grid->addWidget(title, 0, 0, offer.detail.isEmpty() ? 2 : 1, 1);
     grid->addWidget(detail, 1, 0);
     if (!offer.tag.isEmpty()) {
-        grid->addWidget(new TagLabel(theme, offer.tag.toUpper(), Tone::Warn, row), 0, 1, 2, 1);
+        grid->addWidget(new TagLabel(theme, offer.tag.translated().toUpper(), Tone::Warn, row), 0,
+                        1, 2, 1);
     }
     m_rows->layout()->addWidget(row);
     return grid;
 }
 
-void OffersCard::addButton(QGridLayout& row, const UpgradeOffer& offer, bool isFirst)
+void OffersCard::addButton(QGridLayout& row, const WorkOffer& offer, bool isFirst)
 {
     constexpr int kFirstButtonColumn = 2;
-    auto* button = new QPushButton(offer.action, row.parentWidget());
+    auto* button = new QPushButton(actionOf(offer), row.parentWidget());
     button->setObjectName(buttonNameOf(offer));
-    button->setAccessibleDescription(visibleText(offer.title));
+    button->setAccessibleDescription(visibleText(offer.title.translated()));
     button->setProperty("kind", isFirst ? QStringLiteral("primary") : QString());
     connect(button, &QPushButton::clicked, this, [this, offer] { Q_EMIT chosen(offer); });
     row.addWidget(button, 0, std::max(row.columnCount(), kFirstButtonColumn), 2, 1);

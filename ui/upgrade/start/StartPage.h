@@ -36,7 +36,7 @@ public:
 Q_SIGNALS:
     void wizardRequested();
     void fileRequested();
-    void offerChosen(const quorate::ui::UpgradeOffer& offer);
+    void offerChosen(const quorate::service::WorkOffer& offer);
     void linkChosen(const QString& target); ///< as in Pane
     void runChosen(const quorate::RunId& id);
 

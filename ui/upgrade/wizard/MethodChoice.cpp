@@ -5,7 +5,6 @@
 #include "core/domain/PlatformFacts.h"
 #include "core/procedure/Parameters.h"
 #include "core/procedure/Paths.h"
-#include "core/service/certificate/HostExchange.h"
 #include "core/service/recovery/Remedies.h"
 #include "ui/cluster/StateWords.h"
 
@@ -39,7 +38,9 @@ std::vector<procedure::Procedure> methodsFor(const service::UpgradeService& upgr
     std::erase_if(methods, [&cluster](const procedure::Procedure& each) {
         return !each.platform.isEmpty() && each.platform != cluster.platform;
     });
-    std::erase_if(methods, service::replacesCertificates);
+    std::erase_if(methods, [](const procedure::Procedure& each) { // they need an upload first
+        return each.work.kind == procedure::WorkKind::ReplaceCertificates;
+    });
     std::erase_if(methods, service::restoresBackup);         // these start on the Backups page
     if (quorate::factsOf(cluster.platform).hasDefinitions) { // upgrades first
         std::ranges::stable_sort(methods, std::greater(), [](const procedure::Procedure& each) {
@@ -70,16 +71,6 @@ bool isOutgrown(const procedure::Procedure& method, const ClusterSnapshot& snaps
            && std::ranges::all_of(snapshot.nodes, [&method](const NodeRecord& node) {
                   return node.last && procedure::isBeyond(method.paths, node.last->self.version);
               });
-}
-
-std::optional<ProcedureId> onlyUpgradeWithPackage(const std::vector<procedure::Procedure>& methods)
-{
-    const auto upgrades = [](const procedure::Procedure& each) {
-        return each.needsPackage && !each.isDowngrade;
-    };
-    return std::ranges::count_if(methods, upgrades) == 1
-               ? std::optional(std::ranges::find_if(methods, upgrades)->id)
-               : std::nullopt;
 }
 
 std::vector<NodeId> nodesTakingTurns(const procedure::Procedure& method,
@@ -136,11 +127,6 @@ void repeatChoices(UpgradeController& wizard, const run::RunView& earlier, TimeP
     if (wizard.method() != nullptr && wizard.method()->id == earlier.method) {
         advanceToPlan(wizard);
     }
-}
-
-bool disconnectsUsers(const procedure::Plan& plan)
-{
-    return plan.cutsUsersOff || plan.purpose == procedure::Purpose::Restore;
 }
 
 bool holdsPackage(UpgradeController& wizard, const NodeId& node)

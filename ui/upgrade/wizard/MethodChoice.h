@@ -14,9 +14,6 @@ namespace quorate::ui {
 onlyFitting(const std::vector<procedure::Procedure>& methods, const ClusterSnapshot& snapshot);
 /// Whether the method upgrades only versions that every node has left behind.
 [[nodiscard]] bool isOutgrown(const procedure::Procedure& method, const ClusterSnapshot& snapshot);
-/// The method to use for a package that is offered, unless the user has to choose among several.
-[[nodiscard]] std::optional<ProcedureId>
-onlyUpgradeWithPackage(const std::vector<procedure::Procedure>& methods);
 /// What is still missing on the Method page, as one sentence; empty if nothing is.
 [[nodiscard]] QString whatMethodLacks(const UpgradeController& wizard, TimePoint now);
 /// Makes the choices of an earlier run again, and continues up to the plan or to a page that needs
@@ -24,7 +21,6 @@ onlyUpgradeWithPackage(const std::vector<procedure::Procedure>& methods);
 void repeatChoices(UpgradeController& wizard, const run::RunView& earlier, TimePoint now);
 /// Whether the node has reported a verified copy of the wizard's package.
 [[nodiscard]] bool holdsPackage(UpgradeController& wizard, const NodeId& node);
-[[nodiscard]] bool disconnectsUsers(const procedure::Plan& plan);
 /// Presses Next until the plan is shown, a page needs input, or the user changes the page.
 void advanceToPlan(UpgradeController& wizard);
 

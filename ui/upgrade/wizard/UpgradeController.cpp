@@ -5,23 +5,17 @@
 #include "core/domain/PlatformFacts.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/alert/UpdateWatch.h"
-#include "core/service/cluster/CheckVerdict.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/plan/SavedPlan.h"
-#include "core/service/run/RunService.h"
+#include "core/service/work/Choice.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/upgrade/wizard/MethodChoice.h"
 
 #include <algorithm>
 
 namespace quorate::ui {
-namespace {
 
-constexpr QLatin1String kUsersCutOff("users-cut-off");
-
-} // namespace
-
-using procedure::CheckResult;
+using service::WorkDriver;
 
 UpgradeController::UpgradeController(const UiContext& context, service::ClusterService& cluster,
                                      QObject* parent)
@@ -29,52 +23,62 @@ UpgradeController::UpgradeController(const UiContext& context, service::ClusterS
     , m_context(context)
     , m_cluster(cluster)
     , m_files(context.upgrades)
+    , m_driver(cluster, context.upgrades, context.runs, nullptr)
 {
     connect(&m_files, &WizardPackage::verified, this, &UpgradeController::takePackage);
     connect(&m_files, &WizardPackage::failed, this, &UpgradeController::setProblem);
-    connect(&m_files, &WizardPackage::stagingEnded, this, &UpgradeController::changed);
+    connect(&m_driver, &WorkDriver::changed, this, &UpgradeController::changed);
+    connect(&m_driver, &WorkDriver::started, this, &UpgradeController::started);
+    connect(&m_driver, &WorkDriver::awaitsConsent, this, [this] {
+        applyStart();
+        Q_EMIT changed();
+    });
+    connect(&m_driver, &WorkDriver::ended, this, [this](const service::WorkEnd& end) {
+        if (end.why && end.run.isEmpty()) {
+            setProblem(*end.why);
+        }
+    });
+    connect(&staging(), &service::Staging::ended, this, [this](const std::optional<Error>& error) {
+        error && error->kind != ErrorKind::Cancelled ? setProblem(*error) : Q_EMIT changed();
+    });
     m_methods = methodsFor(context.upgrades, cluster.status()->identity);
     m_method = onlyFitting(m_methods, *cluster.status()->snapshot);
     m_parameters = proposedParameters(method(), *cluster.status()->snapshot);
     if (!takesVendorFiles() && m_method && needsPackage()) {
         m_page = Page::Package;
     }
-    m_pausesAtNoReturn = cluster.status()->identity.environment == Environment::Production;
+    m_pausesAtNoReturn = service::countsAsProduction(cluster.status()->identity.environment);
     compareMethods();
 }
 
-UpgradeController::~UpgradeController() { m_work.request_stop(); }
+UpgradeController::~UpgradeController() { m_reading.request_stop(); }
 
 void UpgradeController::setProblem(const Error& error)
 {
     m_problem = error;
-    m_busy = false;
+    setReading(false);
+}
+
+void UpgradeController::setReading(bool isReading)
+{
+    m_isReading = isReading;
     Q_EMIT changed();
 }
 
-void UpgradeController::setBusy(bool busy)
+bool UpgradeController::isBusy() const
 {
-    m_busy = busy;
-    if (busy) {
-        m_problem.reset();
-    }
-    Q_EMIT changed();
+    const WorkDriver::Stage stage = m_driver.stage();
+    return m_isReading || stage == WorkDriver::Stage::Planning
+           || stage == WorkDriver::Stage::Checking || stage == WorkDriver::Stage::Starting;
 }
 
 void UpgradeController::dropFrom(Page page)
 {
-    ++m_generation;
-    m_work.request_stop();
-    m_work = {};
-    m_checks.clear();
-    m_overrides.clear();
-    m_checked = false;
-    m_plan.reset();
-    m_admission = {};
-    m_accepted.clear();
+    std::exchange(m_reading, {}).request_stop();
+    m_driver.reset();
     m_consent.clear();
     if (page < Page::Plan) {
-        m_files.forgetStaging();
+        m_driver.staging().forget();
     }
 }
 
@@ -168,7 +172,8 @@ void UpgradeController::chooseMethod(const ProcedureId& id)
 
 void UpgradeController::beginWithMethod(const ProcedureId& id)
 {
-    if (!m_files.isStaging() && std::ranges::count(m_methods, id, &procedure::Procedure::id) > 0) {
+    if (!staging().isStaging()
+        && std::ranges::count(m_methods, id, &procedure::Procedure::id) > 0) {
         chooseMethod(id);
         m_nodes.reset(); // they were chosen for an earlier request
         showOptions();
@@ -178,7 +183,7 @@ void UpgradeController::beginWithMethod(const ProcedureId& id)
 void UpgradeController::beginWithFile()
 {
     if (method() == nullptr || !method()->needsPackage) {
-        m_method = onlyUpgradeWithPackage(m_methods);
+        m_method = service::procedureForPackage(m_methods, m_cluster.status()->identity);
         m_parameters.clear();
     }
     m_page = m_method ? Page::Package : firstPage();
@@ -187,11 +192,11 @@ void UpgradeController::beginWithFile()
 
 void UpgradeController::showOptions()
 {
-    if (!m_files.isStaging() && !isSavedPlan()) {
+    if (!staging().isStaging() && !isSavedPlan()) {
         dropFrom(Page::Plan);
         m_page = Page::Method;
         m_problem.reset();
-        setBusy(false);
+        setReading(false);
     }
 }
 
@@ -257,20 +262,25 @@ void UpgradeController::preset(const service::PlanRequest& request)
 void UpgradeController::setTicket(const QString& typed)
 {
     m_preset.ticket = visibleText(typed.simplified()).left(procedure::kTicketMax).trimmed();
-    for (std::optional<procedure::Plan>* plan : {&m_plan, &m_preset.saved}) {
-        if (*plan) {
-            (*plan)->ticket = m_preset.ticket;
-        }
+    if (m_preset.saved) {
+        m_preset.saved->ticket = m_preset.ticket;
     }
+    amendPlan([this](procedure::Plan& plan) { plan.ticket = m_preset.ticket; });
 }
 
 void UpgradeController::setPausesAtNoReturn(bool pauses)
 {
     m_pausesAtNoReturn = pauses;
-    if (m_plan) { // no step changes, so its simulation and the accepted warnings stay valid
-        m_plan->pausesAtNoReturn = pauses;
-    }
+    amendPlan([pauses](procedure::Plan& plan) { plan.pausesAtNoReturn = pauses; });
     Q_EMIT changed();
+}
+
+void UpgradeController::amendPlan(const std::function<void(procedure::Plan&)>& change)
+{
+    if (std::optional<procedure::Plan> amended = plan()) {
+        change(*amended);
+        m_driver.amend(*amended);
+    }
 }
 
 void UpgradeController::setWindow(const procedure::Window& window)
@@ -280,16 +290,15 @@ void UpgradeController::setWindow(const procedure::Window& window)
     Q_EMIT changed();
 }
 
-/// No step changes, so the simulation and the accepted warnings stay valid.
 void UpgradeController::applyStart()
 {
-    if (!m_plan || !isSavedPlan()) {
+    if (!plan() || !isSavedPlan()) {
         return;
     }
     const TimePoint now = m_context.clock.now();
-    const auto later = procedure::withStart(*m_plan, m_window.earliestStart, now);
+    const auto later = procedure::withStart(*plan(), m_window.earliestStart, now);
     m_startRefusal = later ? Text() : Text::sentences({later.error().message, later.error().cure});
-    m_plan = later ? *later : *procedure::withStart(*m_plan, std::nullopt, now);
+    m_driver.amend(later ? *later : *procedure::withStart(*plan(), std::nullopt, now));
 }
 
 const procedure::Method* UpgradeController::comparisonOf(const ProcedureId& id) const
@@ -314,33 +323,27 @@ void UpgradeController::compareMethods()
         });
 }
 
-bool UpgradeController::isSettledByStaging(const CheckResult& result)
+const std::vector<procedure::CheckResult>& UpgradeController::checks() const
 {
-    return result.id == QLatin1String("package-staged-everywhere");
-}
-
-bool UpgradeController::checksBlock() const
-{
-    return std::ranges::any_of(
-        service::withExcused(m_checks, m_overrides),
-        [](const CheckResult& each) { return each.blocks() && !isSettledByStaging(each); });
+    static const std::vector<procedure::CheckResult> none;
+    return isChecked() ? *m_driver.checks() : none;
 }
 
 QString UpgradeController::whatPlanLacks() const
 {
-    if (!m_plan) {
+    if (!plan()) {
         return tr("No plan has been created.");
     }
-    if (!m_checked) {
+    if (!isChecked()) {
         return tr("Run the checks to continue.");
     }
     if (checksBlock()) {
         return tr("Fix the failed checks to continue.");
     }
-    if (!m_admission.simulation) {
+    if (!admission().simulation) {
         return tr("The simulation is still running.");
     }
-    if (!m_admission.blockers.empty()) {
+    if (!admission().blockers.empty()) {
         return tr("This plan cannot be run.");
     }
     if (!m_startRefusal.isEmpty()) {
@@ -354,7 +357,7 @@ QString UpgradeController::whatPlanLacks() const
 
 QString UpgradeController::whyNot() const
 {
-    if (m_busy || m_files.isStaging()) {
+    if (isBusy() || staging().isStaging()) {
         return tr("Please wait…");
     }
     switch (m_page) {
@@ -363,7 +366,7 @@ QString UpgradeController::whyNot() const
     case Page::Plan: return whatPlanLacks();
     case Page::Staging: break;
     }
-    return m_files.isStaged() ? QString() : tr("Stage the package on every node to continue.");
+    return staging().isStaged() ? QString() : tr("Stage the package on every node to continue.");
 }
 
 void UpgradeController::goOn()
@@ -388,11 +391,11 @@ void UpgradeController::goOn()
 
 void UpgradeController::goBack()
 {
-    if (m_page == firstPage() || m_files.isStaging()) {
+    if (m_page == firstPage() || staging().isStaging()) {
         return;
     }
     m_problem.reset();
-    m_busy = false;
+    m_isReading = false;
     if (m_page == Page::Plan) {
         dropFrom(Page::Plan);
     }
@@ -401,108 +404,52 @@ void UpgradeController::goBack()
     Q_EMIT changed();
 }
 
-void UpgradeController::runChecks()
-{
-    setBusy(true);
-    const int generation = m_generation;
-    deliver(m_context.upgrades.check(request()), this,
-            [this, generation](Result<std::vector<CheckResult>> results) {
-                if (generation != m_generation) {
-                    return;
-                }
-                if (!results) {
-                    setProblem(results.error());
-                    return;
-                }
-                m_checks = *std::move(results);
-                m_checked = true;
-                admit();
-            });
-}
-
 void UpgradeController::overrideCheck(const QString& id, bool isOverridden)
 {
-    m_overrides.removeAll(id);
+    QStringList& overridden = m_driver.answers().overrides;
+    overridden.removeAll(id);
     if (isOverridden) {
-        m_overrides.append(id);
+        overridden.append(id);
     }
     m_problem.reset();
-    admit();
+    m_driver.admit();
+    Q_EMIT changed();
 }
 
 void UpgradeController::makePlan()
 {
     dropFrom(Page::Plan);
-    setBusy(true);
-    const int generation = m_generation;
-    deliver(m_context.upgrades.plan(request()), this,
-            [this, generation](Result<procedure::Plan> plan) {
-                if (generation != m_generation) {
-                    return;
-                }
-                if (!plan) {
-                    setProblem(plan.error());
-                    return;
-                }
-                m_plan = *std::move(plan);
-                applyStart();
-                runChecks(); // not earlier: they would find the package manager busy with the index
-            });
+    m_problem.reset();
+    const auto showWarnings = [self = QPointer(this)](const std::vector<service::Consent>&) {
+        if (self && self->plan()) {
+            self->m_page = Page::Plan;
+        }
+    };
+    m_driver.prepare({.request = request(),
+                      .answers = {.channel = service::Channel::Window,
+                                  .startedBy = m_context.userName,
+                                  .onUnaccepted = showWarnings},
+                      .checksFirst = true});
 }
 
-void UpgradeController::admit()
+bool UpgradeController::isAccepted(const QString& warningId) const
 {
-    const int generation = ++m_generation;
-    std::vector<CheckResult> checks = service::withExcused(m_checks, m_overrides);
-    std::erase_if(
-        checks, [](const CheckResult& each) { return each.blocks() && isSettledByStaging(each); });
-    m_admission = service::admissionOf(*m_plan, checks); // shown while the simulation runs
-    setBusy(false);
-    if (checksBlock()) {
-        return;
-    }
-    deliver(m_context.upgrades.admit(*m_plan, std::move(checks), m_work.get_token()), this,
-            [this, generation](Result<service::Admission> admission) {
-                if (generation != m_generation) {
-                    return;
-                }
-                if (!admission) {
-                    setProblem(admission.error());
-                    return;
-                }
-                m_admission = *std::move(admission);
-                m_admission.blockers.empty() ? setBusy(false)
-                                             : setProblem(m_admission.blockers.front());
-            });
-}
-
-std::vector<service::Consent> UpgradeController::warnings() const
-{
-    std::vector<service::Consent> list = m_admission.consents;
-    std::erase_if(list, [this](const service::Consent& each) {
-        return each.kind == service::Consent::Kind::Outage
-               || (each.id == kUsersCutOff && m_plan && disconnectsUsers(*m_plan));
-    });
-    return list;
+    return std::ranges::count(m_driver.answers().acceptedWarnings, warningId) > 0;
 }
 
 void UpgradeController::accept(const QString& warningId, bool accepted)
 {
+    std::vector<QString>& ids = m_driver.answers().acceptedWarnings;
+    std::erase(ids, warningId);
     if (accepted) {
-        m_accepted.insert(warningId);
-    } else {
-        m_accepted.erase(warningId);
+        ids.push_back(warningId);
     }
     Q_EMIT changed();
 }
 
 QString UpgradeController::consentWord() const
 {
-    return m_plan
-                   && (disconnectsUsers(*m_plan)
-                       || service::countsAsProduction(m_cluster.status()->identity.environment))
-               ? m_plan->cluster.name
-               : QString();
+    return m_driver.consents().whyNamed.isEmpty() ? QString() : plan()->cluster.name;
 }
 
 void UpgradeController::typeConsent(const QString& text)
@@ -518,25 +465,9 @@ bool UpgradeController::hasConsent() const
 
 void UpgradeController::startRun()
 {
-    service::StartRequest start;
-    start.plan = *m_plan;
-    start.acceptedWarnings.assign(m_accepted.begin(), m_accepted.end());
-    start.overrides = m_overrides;
-    start.shownChecks = m_checks;
-    start.consented = hasConsent();
-    if (disconnectsUsers(*m_plan) && start.consented) {
-        start.acceptedWarnings.emplace_back(kUsersCutOff);
-    }
-    start.startedBy = m_context.userName;
-    setBusy(true);
-    deliver(m_context.runs.start(std::move(start)), this, [this](Result<RunId> id) {
-        if (!id) {
-            setProblem(id.error());
-            return;
-        }
-        setBusy(false);
-        Q_EMIT started(*id);
-    });
+    m_driver.answers().consented = true;
+    m_driver.answers().isNamed = !consentWord().isEmpty() && hasConsent();
+    m_driver.proceed();
 }
 
 void UpgradeController::choosePackage(const QString& path) { chooseFiles({.paths = {path}}); }
@@ -545,7 +476,7 @@ void UpgradeController::forgetPackage()
 {
     dropFrom(Page::Package);
     m_package.reset();
-    setBusy(false);
+    setReading(false);
 }
 
 void UpgradeController::chooseFiles(const service::PackageRequest& files)
@@ -557,9 +488,9 @@ void UpgradeController::chooseFiles(const service::PackageRequest& files)
         service::relocate(*m_preset.saved->package, files.paths);
         asked.planned = m_preset.saved->package;
     }
-    m_busy = true;
+    m_isReading = true;
     m_problem.reset();
-    m_files.read(asked, m_cluster.status()->identity.id, m_work.get_token());
+    m_files.read(asked, m_cluster.status()->identity.id, m_reading.get_token());
     Q_EMIT changed();
 }
 
@@ -573,12 +504,12 @@ void UpgradeController::takePackage(const Package& package)
     }
     m_package = package;
     compareMethods();
-    setBusy(false);
+    setReading(false);
 }
 
 void UpgradeController::beginWith(const QString& path, const QStringList& more)
 {
-    if (m_files.isStaging() || (isSavedPlan() && !needsPackage())
+    if (staging().isStaging() || (isSavedPlan() && !needsPackage())
         || (takesVendorFiles()
             && std::ranges::none_of(m_methods, &procedure::Procedure::needsPackage))) {
         return;
@@ -589,10 +520,10 @@ void UpgradeController::beginWith(const QString& path, const QStringList& more)
 
 void UpgradeController::enterStaging()
 {
-    if (m_plan && std::ranges::all_of(m_plan->order, [this](const NodeId& node) {
+    if (plan() && std::ranges::all_of(plan()->order, [this](const NodeId& node) {
             return holdsPackage(*this, node);
         })) {
-        m_files.markStaged();
+        m_driver.staging().markStaged();
     }
     if (m_cluster.status()->practice) {
         startStaging();
@@ -601,11 +532,11 @@ void UpgradeController::enterStaging()
 
 void UpgradeController::startStaging()
 {
-    if (m_files.isStaging() || m_files.isStaged() || !m_plan || !m_package) {
+    if (staging().isStaging() || staging().isStaged() || !plan() || !m_package) {
         return;
     }
     m_problem.reset();
-    m_files.stage(*m_package, *m_plan);
+    m_driver.staging().begin(*m_package, *plan());
     Q_EMIT changed();
 }
 

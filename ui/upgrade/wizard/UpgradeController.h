@@ -3,19 +3,18 @@
 
 #include "core/product/VersionOffers.h"
 #include "core/service/cluster/ClusterService.h"
-#include "core/service/plan/UpgradeService.h"
+#include "core/service/work/WorkDriver.h"
 #include "ui/context/UiContext.h"
 #include "ui/upgrade/wizard/WizardPackage.h"
 
 #include <QObject>
 
 #include <map>
-#include <set>
 #include <stop_token>
 
 namespace quorate::ui {
 
-/// The wizard's logic, without widgets: choices, results, and whether the user may continue.
+/// The wizard's logic, without widgets: the choices, and the state of the driver that they go to.
 /// Changing a choice discards later ones, so a plan always matches its package.
 class UpgradeController final : public QObject {
     Q_OBJECT
@@ -33,7 +32,7 @@ public:
     }
     [[nodiscard]] QString
     whyNot() const; ///< what this page lacks apart from the typed consent; empty: nothing
-    [[nodiscard]] bool isBusy() const { return m_busy; }
+    [[nodiscard]] bool isBusy() const;
     [[nodiscard]] const std::optional<Error>& problem() const { return m_problem; }
     [[nodiscard]] service::ClusterService& cluster() { return m_cluster; }
     void goOn(); ///< from the last page: starts the run
@@ -87,40 +86,37 @@ public:
     void preset(const service::PlanRequest& request);
     // Checks
     void makePlan(); ///< then checks and simulates it
-    [[nodiscard]] bool isChecked() const { return m_checked; }
-    [[nodiscard]] bool checksBlock() const;
-    [[nodiscard]] const std::vector<procedure::CheckResult>& checks() const { return m_checks; }
-    /// Whether staging will satisfy this check. A package not yet on the nodes must not block
-    /// earlier pages.
-    [[nodiscard]] static bool isSettledByStaging(const procedure::CheckResult& result);
+    [[nodiscard]] bool isChecked() const { return m_driver.checks().has_value(); }
+    [[nodiscard]] bool checksBlock() const { return m_driver.checksBlock(); }
+    [[nodiscard]] const std::vector<procedure::CheckResult>& checks() const;
     void overrideCheck(const QString& id, bool isOverridden);
-    [[nodiscard]] const QStringList& overrides() const { return m_overrides; }
+    [[nodiscard]] const QStringList& overrides() const { return m_driver.answers().overrides; }
     // Plan
-    [[nodiscard]] const std::optional<procedure::Plan>& plan() const { return m_plan; }
+    [[nodiscard]] const std::optional<procedure::Plan>& plan() const { return m_driver.plan(); }
     [[nodiscard]] const std::optional<simulate::Summary>& simulation() const
     {
-        return m_admission.simulation;
+        return admission().simulation;
     }
-    [[nodiscard]] const service::Admission& admission() const { return m_admission; }
+    [[nodiscard]] const service::Admission& admission() const { return m_driver.admission(); }
     [[nodiscard]] bool isSavedPlan() const { return m_preset.saved.has_value(); }
     [[nodiscard]] const std::optional<procedure::Plan>& savedPlan() const { return m_preset.saved; }
     [[nodiscard]] const QString& ticket() const { return m_preset.ticket; }
     void setTicket(const QString& typed);
     void setPausesAtNoReturn(bool pauses); ///< proposed in production
     void accept(const QString& warningId, bool accepted);
-    [[nodiscard]] bool isAccepted(const QString& warningId) const
+    [[nodiscard]] bool isAccepted(const QString& warningId) const;
+    /// Those that the user must tick, by id.
+    [[nodiscard]] std::vector<service::Consent> warnings() const
     {
-        return m_accepted.contains(warningId);
+        return m_driver.consents().warnings;
     }
-    /// Plan warnings and failed warning-level checks that the user must tick, by id. The typed
-    /// consent covers the warning that users are disconnected.
-    [[nodiscard]] std::vector<service::Consent> warnings() const;
     void typeConsent(const QString& text);
     [[nodiscard]] QString consentWord() const; ///< the word to type; empty if no consent is needed
     [[nodiscard]] bool hasConsent() const;
     // Staging
     void startStaging();
-    void stopStaging() { m_files.stopStaging(); }
+    void stopStaging() { m_driver.staging().stop(); }
+    [[nodiscard]] const service::Staging& staging() const { return m_driver.staging(); }
 
 Q_SIGNALS:
     void changed();
@@ -128,11 +124,10 @@ Q_SIGNALS:
 
 private:
     void setProblem(const Error& error);
-    void setBusy(bool busy);
+    void setReading(bool isReading);
+    void amendPlan(const std::function<void(procedure::Plan&)>& change);
     void dropFrom(Page page);
-    void runChecks();
     void applyStart();
-    void admit();
     void enterStaging();
     void takePackage(const Package& package);
     void startRun();
@@ -142,9 +137,10 @@ private:
     const UiContext& m_context;
     service::ClusterService& m_cluster;
     Page m_page = Page::Method;
-    bool m_busy = false;
+    bool m_isReading = false; ///< the package's files
     std::optional<Error> m_problem;
     WizardPackage m_files;
+    service::WorkDriver m_driver;
     std::optional<Package> m_package;
     std::vector<procedure::Procedure> m_methods;
     std::optional<ProcedureId> m_method;
@@ -156,15 +152,8 @@ private:
     Text m_startRefusal;
     service::PlanRequest m_preset;
     bool m_pausesAtNoReturn = false;
-    std::vector<procedure::CheckResult> m_checks;
-    QStringList m_overrides; ///< dropped with the results that they were given for
-    bool m_checked = false;
-    std::optional<procedure::Plan> m_plan;
-    service::Admission m_admission;
-    std::set<QString> m_accepted;
     QString m_consent;
-    std::stop_source m_work; ///< reading, simulating
-    int m_generation = 0;    ///< used to drop outdated results
+    std::stop_source m_reading;
 };
 
 } // namespace quorate::ui

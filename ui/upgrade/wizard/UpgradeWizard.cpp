@@ -155,7 +155,7 @@ bool UpgradeWizard::eventFilter(QObject* watched, QEvent* event)
 /// Asks for confirmation only during staging; no other page sends anything.
 void UpgradeWizard::close()
 {
-    if (!m_controller->files().isStaging()) {
+    if (!m_controller->staging().isStaging()) {
         Q_EMIT closed();
         return;
     }
@@ -180,7 +180,7 @@ void UpgradeWizard::refreshFooter()
         m_restlessAt = m_context.clock.now();
     }
     m_back->setEnabled(m_controller->page() != m_controller->firstPage()
-                       && !m_controller->files().isStaging());
+                       && !m_controller->staging().isStaging());
     m_next->setText(nextText());
     m_next->setEnabled(m_controller->canGoOn());
     m_reason->setText(m_controller->whyNot());
@@ -188,7 +188,7 @@ void UpgradeWizard::refreshFooter()
     m_lead->setVisible(waitsForPerson());
     const QString word =
         startsRun && !m_controller->checksBlock() ? m_controller->consentWord() : QString();
-    const QString demand = plan && disconnectsUsers(*plan)
+    const QString demand = plan && service::disconnectsUsers(*plan)
                                ? tr("Users will be disconnected. Type <b>%1</b> to confirm")
                                : tr("Type <b>%1</b> to confirm");
     m_consentLabel->setText(word.isEmpty() ? QString() : demand.arg(word.toHtmlEscaped()));
@@ -247,7 +247,7 @@ bool UpgradeWizard::waitsForPerson() const
     const bool isSimulating =
         m_controller->page() == Page::Plan && !m_controller->simulation().has_value();
     return !m_reason->text().isEmpty() && !m_controller->isBusy()
-           && !m_controller->files().isStaging() && !isSimulating
+           && !m_controller->staging().isStaging() && !isSimulating
            && m_pages[static_cast<size_t>(m_controller->page())]->toDo()->isEnabled();
 }
 

@@ -7,8 +7,6 @@
 
 namespace quorate::ui {
 
-WizardPackage::~WizardPackage() { stopStaging(); }
-
 void WizardPackage::read(const service::PackageRequest& files, const ClusterId& cluster,
                          const std::stop_token& stop)
 {
@@ -34,35 +32,6 @@ void WizardPackage::read(const service::PackageRequest& files, const ClusterId& 
                     Q_EMIT package ? verified(*package) : failed(package.error());
                 }
             });
-}
-
-void WizardPackage::stage(const Package& package, const procedure::Plan& plan)
-{
-    m_isStaging = true;
-    m_stagingStop = {};
-    const auto listener = [this, self = QPointer(this)](const platform::StagingProgress& progress) {
-        if (self) { // staging can outlive the wizard
-            m_progress[progress.node] = progress;
-            Q_EMIT progressed();
-        }
-    };
-    deliver(
-        m_upgrades.stage(plan.cluster.id, package, plan.order, listener, m_stagingStop.get_token()),
-        this, [this](const Result<std::vector<StagedPackage>>& outcome) {
-            m_isStaging = false;
-            m_isStaged = outcome.has_value();
-            if (!outcome && outcome.error().kind != ErrorKind::Cancelled) {
-                Q_EMIT failed(outcome.error());
-            }
-            Q_EMIT progressed();
-            Q_EMIT stagingEnded();
-        });
-}
-
-void WizardPackage::forgetStaging()
-{
-    m_isStaged = false;
-    m_progress.clear();
 }
 
 } // namespace quorate::ui

@@ -177,26 +177,27 @@ StagingPage::StagingPage(const UiContext& context, UpgradeController& controller
     m_column->addWidget(card);
     m_column->addStretch(1);
     connect(m_button, &QPushButton::clicked, this, [this] {
-        m_controller.files().isStaging() ? m_controller.stopStaging() : m_controller.startStaging();
+        m_controller.staging().isStaging() ? m_controller.stopStaging()
+                                           : m_controller.startStaging();
     });
-    connect(&controller.files(), &WizardPackage::progressed, this, &StagingPage::refreshRows);
+    connect(&controller.staging(), &service::Staging::progressed, this, &StagingPage::refreshRows);
 }
 
 QWidget* StagingPage::toDo()
 {
-    return m_controller.files().isStaged() ? static_cast<QWidget*>(m_summary) : m_button;
+    return m_controller.staging().isStaged() ? static_cast<QWidget*>(m_summary) : m_button;
 }
 
 void StagingPage::refresh()
 {
-    m_button->setText(m_controller.files().isStaging()          ? tr("Stop staging")
-                      : m_controller.files().progress().empty() ? tr("Stage package")
-                                                                : tr("Resume staging"));
-    m_button->setEnabled(!m_controller.files().isStaged());
-    m_summary->setFocusPolicy(m_controller.files().isStaged() ? Qt::StrongFocus : Qt::NoFocus);
-    m_summary->setText(m_controller.files().isStaged()
+    m_button->setText(m_controller.staging().isStaging()          ? tr("Stop staging")
+                      : m_controller.staging().progress().empty() ? tr("Stage package")
+                                                                  : tr("Resume staging"));
+    m_button->setEnabled(!m_controller.staging().isStaged());
+    m_summary->setFocusPolicy(m_controller.staging().isStaged() ? Qt::StrongFocus : Qt::NoFocus);
+    m_summary->setText(m_controller.staging().isStaged()
                            ? tr("The package is staged and verified on every node.")
-                       : m_controller.files().isStaging()
+                       : m_controller.staging().isStaging()
                            ? tr("Copying the package to every node. Nothing is installed yet.")
                            : tr("Staging copies the package to every node without installing it. "
                                 "You can stop at any time and resume later."));
@@ -218,14 +219,14 @@ void StagingPage::refreshRows()
             row->setCancellable(false);
             m_rowLayout->addWidget(row);
         }
-        const auto found = m_controller.files().progress().find(node);
+        const auto found = m_controller.staging().progress().find(node);
         ProgressRow::Progress shown;
-        if (found == m_controller.files().progress().end()) {
+        if (found == m_controller.staging().progress().end()) {
             const bool isThere =
-                m_controller.files().isStaged() || holdsPackage(m_controller, node);
-            shown.state = isThere                            ? tr("Staged and verified")
-                          : m_controller.files().isStaging() ? tr("Waiting")
-                                                             : tr("Not staged");
+                m_controller.staging().isStaged() || holdsPackage(m_controller, node);
+            shown.state = isThere                              ? tr("Staged and verified")
+                          : m_controller.staging().isStaging() ? tr("Waiting")
+                                                               : tr("Not staged");
             shown.done = shown.total = isThere ? 1 : 0;
             shown.tone = isThere ? Tone::Ok : shown.tone;
             row->setProgress(shown);

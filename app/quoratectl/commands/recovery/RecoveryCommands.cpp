@@ -5,19 +5,12 @@
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "app/quoratectl/commands/Follow.h"
 #include "app/quoratectl/commands/PlanFile.h"
-#include "core/base/ShellQuote.h"
-#include "core/service/cluster/KnownClusters.h"
+#include "app/quoratectl/commands/StartWork.h"
 
-#include <QRegularExpression>
+#include <algorithm>
 
 namespace quorate::ctl {
 namespace {
-
-QString asShellWord(const QString& text)
-{
-    static const QRegularExpression special(QStringLiteral("[^A-Za-z0-9._-]"));
-    return text.contains(special) ? QString::fromUtf8(shellQuote(text)) : text;
-}
 
 std::vector<service::WayOut> waysOutOf(Session& session, const ClusterId& id)
 {
@@ -43,8 +36,8 @@ QString commandOfWay(Session& session, const service::WayOut& way)
 }
 
 std::optional<Error> missingConfirmation(const Arguments& arguments,
-                                         const service::RecoveryPreview& shown,
-                                         const ClusterFile& cluster)
+                                         const service::RecoveryPreview& shown, bool isNamed,
+                                         const QString& cluster)
 {
     if (!shown.missing.isEmpty()) {
         Error error = service::missingHostsError(shown.missing);
@@ -52,9 +45,9 @@ std::optional<Error> missingConfirmation(const Arguments& arguments,
                          .arg(error.cure, shown.missing.join(QLatin1String(" --off ")));
         return error;
     }
-    if (shown.needsTypedName && !service::isNameOf(cluster, arguments.value("--confirm"))) {
-        return usage(Text::tr("A restore must be confirmed with the cluster's name"),
-                     Text::tr("Confirm with --yes --confirm %1").arg(asShellWord(cluster.name)));
+    if (!shown.whyNamed.isEmpty() && !isNamed) {
+        return usage(shown.whyNamed,
+                     Text::tr("Confirm with --yes --confirm %1").arg(asShellWord(cluster)));
     }
     if (!arguments.has("--yes")) {
         return usage(Text::tr("No changes were made"), Text::tr("Add --yes to confirm"));
@@ -62,27 +55,50 @@ std::optional<Error> missingConfirmation(const Arguments& arguments,
     return std::nullopt;
 }
 
+/// What a rollback loses is known only from its plan and its checks, so it is shown as any other.
+void rollBackByProcedure(Session& session, const ClusterId& cluster, const ProcedureId& id)
+{
+    const auto parameters = parametersOf(session.arguments());
+    if (!parameters) {
+        session.endWith(parameters.error());
+        return;
+    }
+    doWork(session, {.kind = procedure::WorkKind::RollBack,
+                     .request = {.cluster = cluster, .procedure = id, .parameters = *parameters},
+                     .checksFirst = !session.arguments().has("--yes")});
+}
+
 void recoverByProcedure(Session& session)
 {
-    session.withFreshStatus([&session](service::ClusterService& cluster,
-                                       const service::StatusPtr&) {
-        recover(session, cluster, {.procedure = ProcedureId{session.arguments().positional(0)}});
-    });
+    session.withFreshStatus(
+        [&session](service::ClusterService& cluster, const service::StatusPtr& status) {
+            const ProcedureId id{session.arguments().positional(0)};
+            const bool isRollback = std::ranges::any_of(
+                session.services().upgrades().procedures(status->identity.system),
+                [&id](const procedure::Procedure& each) {
+                    return each.id == id && each.work.kind == procedure::WorkKind::RollBack;
+                });
+            isRollback && !session.arguments().has("--off")
+                ? rollBackByProcedure(session, status->identity.id, id)
+                : recover(session, cluster, {.procedure = id});
+        });
 }
 
 } // namespace
 
 std::vector<OptionSpec> recoveryOptions()
 {
-    return {{"--off", "HOST",
-             Text::tr("confirm that this host is switched off, and go on without it (may be "
-                      "repeated)")},
-            {"--param", "NAME=VALUE", Text::tr("set a procedure parameter (may be repeated)")},
-            kAcceptOption,
-            kOverrideOption,
-            kYesOption,
-            {"--confirm", "NAME", Text::tr("the name of the cluster, to confirm a restore")},
-            kReportOption};
+    return {
+        {"--off", "HOST",
+         Text::tr("confirm that this host is switched off, and go on without it (may be "
+                  "repeated)")},
+        {"--param", "NAME=VALUE", Text::tr("set a procedure parameter (may be repeated)")},
+        kAcceptOption,
+        kOverrideOption,
+        kYesOption,
+        {"--confirm", "NAME",
+         Text::tr("the name of the cluster, to confirm a restore or a rollback that loses writes")},
+        kReportOption};
 }
 
 void recover(Session& session, service::ClusterService& cluster, service::RecoveryRequest request)
@@ -91,9 +107,7 @@ void recover(Session& session, service::ClusterService& cluster, service::Recove
     const service::Recovery recovery{cluster, session.services().upgrades(),
                                      session.services().runs()};
     request.hostsOff = arguments.values("--off");
-    if (service::isNameOf(cluster.clusterFile(), arguments.value("--confirm"))) {
-        request.typedName = cluster.status()->identity.name;
-    }
+    request.answers = answersOf(session, cluster);
     const auto shown = parametersOf(arguments).and_then([&](const auto& parameters) {
         request.parameters = parameters;
         return recovery.preview(request, session.now());
@@ -114,13 +128,12 @@ void recover(Session& session, service::ClusterService& cluster, service::Recove
             }
         };
     }
-    if (const auto error = missingConfirmation(arguments, *shown, cluster.clusterFile())) {
+    if (const auto error = missingConfirmation(arguments, *shown, request.answers.isNamed,
+                                               cluster.status()->identity.name)) {
         session.endWith(*error);
         return;
     }
-    request.start = startRequestOf(session, {});
-    session.whenReady<RunId>(recovery.start(request, session.now()),
-                             [&session](const RunId& id) { followRun(session, id, From::Start); });
+    followStart(session, cluster, recovery.start(request, session.now()));
 }
 
 void printWaysOut(Session& session, const ClusterId& cluster)

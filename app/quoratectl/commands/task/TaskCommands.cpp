@@ -6,6 +6,7 @@
 #include "app/quoratectl/commands/Follow.h"
 #include "app/quoratectl/commands/PackageOptions.h"
 #include "app/quoratectl/commands/PlanFile.h"
+#include "app/quoratectl/commands/StartWork.h"
 #include "app/quoratectl/commands/preflight/PreflightCommand.h"
 #include "core/base/ShellQuote.h"
 #include "core/service/cluster/CheckVerdict.h"
@@ -156,31 +157,27 @@ void useGuides(Session& session, service::ClusterService& cluster, const systems
 }
 
 /// A setup procedure shows its checks first, because they are the product's requirements.
-void planTask(Session& session, const service::PlanRequest& request)
+void planTask(Session& session, const service::PlanRequest& request, const SystemKind& system)
 {
-    session.whenReady<procedure::Plan>(
-        session.services().upgrades().plan(request),
-        [&session, request](const procedure::Plan& plan) {
-            const bool isTrial = session.arguments().has("--dry-run");
-            if (!isTrial && plan.purpose != procedure::Purpose::Setup) {
-                confirmPlan(session, plan);
-                return;
+    const bool isTrial = session.arguments().has("--dry-run");
+    const auto procedures = session.services().upgrades().procedures(system);
+    const auto named = std::ranges::find(procedures, request.procedure, &procedure::Procedure::id);
+    const bool isSetup = named != procedures.end() && named->purpose == procedure::Purpose::Setup;
+    const auto ask = [&session, isTrial](const service::WorkDriver& driver) {
+        if (const auto& results = driver.checks()) {
+            if (isTrial
+                || !service::checksAllow(
+                    service::withExcused(*results, session.arguments().values("--override")))) {
+                endPreflight(session, *results);
+                return false;
             }
-            session.whenReady<service::TaskFindings>(
-                session.services().upgrades().check(request),
-                [&session, plan, isTrial](const service::TaskFindings& results) {
-                    if (isTrial
-                        || !service::checksAllow(service::withExcused(
-                            results, session.arguments().values("--override")))) {
-                        endPreflight(session, results);
-                        return;
-                    }
-                    if (!session.arguments().json()) {
-                        printPreflight(results);
-                    }
-                    confirmPlan(session, plan);
-                });
-        });
+            if (!session.arguments().json()) {
+                printPreflight(*results);
+            }
+        }
+        return isPlanConfirmed(session, driver);
+    };
+    doWork(session, {.request = request, .checksFirst = isTrial || isSetup}, ask);
 }
 
 void listTasks(Session& session)
@@ -276,7 +273,8 @@ void performTask(Session& session, service::ClusterService& cluster, const syste
             session.whenReady<service::StatusPtr>(
                 cluster.refresh(), [&session, task, request](const service::StatusPtr& status) {
                     const auto complete = service::requestFor(task, request, *status);
-                    complete ? planTask(session, *complete) : session.endWith(complete.error());
+                    complete ? planTask(session, *complete, status->identity.system)
+                             : session.endWith(complete.error());
                 });
         });
         return;

@@ -5,6 +5,7 @@
 #include "core/domain/ClusterSize.h"
 #include "core/product/UpdateBoard.h"
 #include "core/product/VersionOffers.h"
+#include "core/service/work/Offers.h"
 
 #include <algorithm>
 
@@ -63,7 +64,7 @@ QJsonArray componentsJson(const UpdateSurvey& survey)
     return list;
 }
 
-void printVersionOffers(const UpdateSurvey& survey)
+void printVersionOffers(const UpdateSurvey& survey, const std::vector<service::WorkOffer>& work)
 {
     std::vector<TextList> rows;
     TextList notes;
@@ -73,10 +74,14 @@ void printVersionOffers(const UpdateSurvey& survey)
             {offer.component.id, offer.package, offer.installed.join(QStringLiteral(", ")),
              offer.available.isEmpty() ? none : Text(offer.available.join(QStringLiteral(", ")))});
         notes << offer.problem << offer.passedOverText();
-        for (const QString& series : offer.newerSeries) {
+        for (const service::WorkOffer& each : work) {
+            if (each.work.kind != procedure::WorkKind::Rehearse
+                || !offer.newerSeries.contains(each.work.to)) {
+                continue;
+            }
             notes.append(Text::tr("%1 %2 is a new major version. To try it: quoratectl upgrade "
                                   "--component %3 --to %2 --rehearse")
-                             .arg(offer.component.title, series, offer.component.id));
+                             .arg(offer.component.title, each.work.to, offer.component.id));
         }
         for (const auto& [version, nodes] : offer.lacking) {
             notes.append(Text::tr("The repositories of %1 do not offer %2 %3")
@@ -115,7 +120,8 @@ QJsonObject updateSurveyJson(const UpdateSurvey& survey, TimePoint now)
             {QStringLiteral("differences"), differences}};
 }
 
-void printUpdateSurvey(const UpdateSurvey& survey, TimePoint now)
+void printUpdateSurvey(const UpdateSurvey& survey, const std::vector<service::WorkOffer>& work,
+                       TimePoint now)
 {
     printHead(product::updatesSentence(survey, now));
     std::ranges::for_each(product::doubtsAbout(survey, now), print);
@@ -130,7 +136,7 @@ void printUpdateSurvey(const UpdateSurvey& survey, TimePoint now)
     if (const Text age = product::patchNews(survey, now).ageText(now); !age.isEmpty()) {
         print(Text::sentences({age}));
     }
-    printVersionOffers(survey);
+    printVersionOffers(survey, work);
     print({});
     printTable({Text::tr("HOST"), Text::tr("PRODUCT"), Text::tr("OPERATING SYSTEM"),
                 Text::tr("UPDATES"), Text::tr("REBOOT")},
@@ -150,10 +156,18 @@ void listUpdates(Session& session)
         session.whenReady<UpdateSurvey>(
             session.services().upgrades().updates(cluster.status()->identity.id,
                                                   session.arguments().has("--refresh")),
-            [&session](const UpdateSurvey& survey) {
+            [&session, &cluster](const UpdateSurvey& survey) {
                 const TimePoint now = session.now();
-                session.arguments().json() ? printJson(updateSurveyJson(survey, now))
-                                           : printUpdateSurvey(survey, now);
+                if (session.arguments().json()) {
+                    printJson(updateSurveyJson(survey, now));
+                } else {
+                    const service::StatusPtr status = cluster.status();
+                    const auto procedures =
+                        session.services().upgrades().procedures(status->identity.system);
+                    printUpdateSurvey(
+                        survey, service::offersFor(*status->snapshot, survey, procedures, now),
+                        now);
+                }
                 session.end(product::doubtsAbout(survey, now).isEmpty() ? kDone : kCouldNotTell);
             });
     });

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/Ids.h"
+
+#include <QStringList>
+
+#include <cstdint>
+#include <vector>
+
+namespace quorate::procedure {
+
+struct Plan;
+struct Procedure;
+
+enum class WorkKind : std::uint8_t {
+    Other,
+    Upgrade,
+    Downgrade,
+    Patch,
+    Restart,
+    Rehearse,
+    Finish,
+    RollBack,
+    Restore,
+    Recover,
+    ReplaceCertificates,
+    RenewCertificates
+};
+/// The stored names, in the order of the enum.
+[[nodiscard]] const QStringList& workKindWords();
+[[nodiscard]] QString toString(WorkKind kind);
+
+/// What the operator asked for. A procedure has the first three fields, and its plan adds the rest.
+struct Work {
+    WorkKind kind = WorkKind::Other;
+    QString component{}; ///< empty: the main one
+    /// It moves the data to another series, or ends such an upgrade by finishing or rolling back.
+    bool isMajor = false;
+    QStringList from{};          ///< the component's versions on the nodes, each once
+    QString to{};                ///< empty if it installs no particular version
+    std::vector<NodeId> nodes{}; ///< empty: the whole cluster
+    bool operator==(const Work&) const = default;
+
+    /// Whether it gives up a kept node, and with it either the new data or the old.
+    [[nodiscard]] bool releasesKeptNode() const
+    {
+        return isMajor && (kind == WorkKind::Finish || kind == WorkKind::RollBack);
+    }
+};
+
+/// What a procedure's own fields say. Its system's definition knows more: systems::assignWork.
+[[nodiscard]] Work workByFields(const Procedure& procedure);
+/// Completes a procedure's work with what its plan does.
+[[nodiscard]] Work plannedWork(Work work, const Plan& plan);
+/// The plan's work. If it has none, because an earlier release made it and its procedure is gone,
+/// what its steps tell.
+[[nodiscard]] Work workOf(const Plan& plan);
+
+} // namespace quorate::procedure

@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What work is, and what is decided from it.
+#include "tests/unit/service/WorkFixture.h"
+
+#include "core/domain/KeptNode.h"
+#include "core/procedure/plan/Planner.h"
+#include "core/service/Services.h"
+#include "core/service/alert/AlertNews.h"
+#include "core/service/alert/Alerts.h"
+#include "core/service/alert/WorkAlerts.h"
+#include "core/service/run/Rollback.h"
+#include "core/service/work/Choice.h"
+#include "core/service/work/LaterWork.h"
+#include "core/service/work/Offers.h"
+#include "tests/support/TempDir.h"
+
+namespace quorate::service {
+namespace {
+
+using procedure::Work;
+using procedure::WorkKind;
+using testing::ElementsAre;
+using testing::IsEmpty;
+
+class WorkOf : public WorkFixture {};
+
+TEST_F(WorkOf, EachProcedureComesFromItsDefinition)
+{
+    const QString postgres = u"postgresql"_s;
+    for (const auto& [name, work] :
+         {std::pair("upgrade", Work{WorkKind::Upgrade}),
+          std::pair("upgrade-repository", Work{WorkKind::Upgrade}),
+          std::pair("update-postgresql", Work{WorkKind::Upgrade, postgres}),
+          std::pair("major-rehearsal", Work{WorkKind::Rehearse, postgres, true}),
+          std::pair("major-upgrade", Work{WorkKind::Upgrade, postgres, true}),
+          std::pair("major-finish", Work{WorkKind::Finish, postgres, true}),
+          std::pair("major-rollback", Work{WorkKind::RollBack, postgres, true}),
+          std::pair("rollback", Work{WorkKind::RollBack}),
+          std::pair("patch-os", Work{WorkKind::Patch}),
+          std::pair("restart", Work{WorkKind::Restart}),
+          std::pair("start", Work{WorkKind::Recover}),
+          std::pair("certificates-recovery", Work{WorkKind::ReplaceCertificates}),
+          std::pair("move-role", Work{})}) {
+        EXPECT_EQ(shipped(name).work, work) << name;
+    }
+}
+
+TEST_F(WorkOf, APlanIsStoredWithItButNotHashed)
+{
+    procedure::Plan plan = night.plan;
+    EXPECT_EQ(plan.work, (Work{WorkKind::Upgrade, {}, false, {u"4.0.4"_s}, u"4.0.7"_s}));
+    plan.work = {WorkKind::Finish, u"x"_s, true, {u"1"_s, u"2"_s}, u"3"_s, {NodeId{u"kv-2"_s}}};
+    EXPECT_EQ(procedure::planFromYaml(procedure::toYaml(plan), {}).value().work, plan.work);
+    plan.work.reset();
+    EXPECT_EQ(procedure::planHash(plan), procedure::planHash(night.plan));
+    EXPECT_EQ(workOf(plan), night.plan.work) << "its steps tell";
+}
+
+TEST_F(WorkOf, ASavedPlanCannotClaimOtherWork)
+{
+    procedure::Plan edited = night.plan;
+    edited.work = Work{};
+    const auto judged = procedure::judgePlan(edited, &shipped("upgrade"), *night.status().snapshot,
+                                             upgrades.nextPackage.value(), {});
+    EXPECT_EQ(judged.value().work, night.plan.work);
+}
+
+class WorkChoice : public WorkFixture {
+protected:
+    Result<PlanRequest> completed(WorkKind kind, const PlanRequest& request = {})
+    {
+        return completedRequest(kind, request, cluster.status()->identity, upgrades, runs);
+    }
+};
+
+TEST_F(WorkChoice, APatchRebootsOnlyWhereThatIsNeeded)
+{
+    const PlanRequest request = completed(WorkKind::Patch).value();
+    EXPECT_EQ(request.procedure, shipped("patch-os").id);
+    EXPECT_EQ(request.parameters.at(u"reboot-if-needed"_s), u"true");
+    EXPECT_THAT(completed(WorkKind::Patch, {.procedure = shipped("restart").id})->parameters,
+                IsEmpty());
+}
+
+TEST_F(WorkChoice, APackageTakesTheStandardProcedureOrTheOnlyOne)
+{
+    const PlanRequest file{.package = Package{}};
+    procedure::Procedure own = shipped("upgrade");
+    own.id = ProcedureId{u"own"_s};
+    upgrades.shipped.push_back(own);
+    EXPECT_EQ(completed(WorkKind::Upgrade, file)->procedure, shipped("upgrade").id);
+    upgrades.shipped = {own};
+    EXPECT_EQ(completed(WorkKind::Upgrade, file)->procedure, own.id);
+    upgrades.shipped = {own, own};
+    EXPECT_EQ(completed(WorkKind::Upgrade, file).error().code, kProcedureNeeded);
+}
+
+TEST_F(WorkChoice, TheEndOfAMajorUpgradeBelongsToItHoweverItIsAskedFor)
+{
+    night.plan.ticket = u"CHG-7"_s;
+    const RunId upgrade = addRun("major-upgrade");
+    const auto back = completed(WorkKind::Other, {.procedure = shipped("major-rollback").id});
+    EXPECT_EQ(back.value().rollsBack, upgrade);
+    EXPECT_EQ(completed(WorkKind::Finish)->procedure, shipped("major-finish").id);
+    EXPECT_EQ(completed(WorkKind::Finish)->ticket, u"CHG-7");
+    EXPECT_EQ(completed(WorkKind::Other, {.procedure = shipped("restart").id})->ticket, u"");
+}
+
+class LaterWork : public WorkFixture {
+protected:
+    QString refusal()
+    {
+        const auto request = rollbackRequest(runs, upgrades, first);
+        return request ? QString() : request.error().code;
+    }
+    RunId first = addRun("upgrade");
+};
+
+TEST_F(LaterWork, AMajorUpgradeForbidsAnOlderRollbackOnceItHasMovedTheData)
+{
+    for (const char* harmless : {"update-postgresql", "patch-os", "restart", "major-rehearsal"}) {
+        addRun(harmless);
+        EXPECT_EQ(refusal(), u"") << harmless;
+    }
+    const RunId major = addRun("major-upgrade");
+    EXPECT_EQ(refusal(), u"newer-upgrade");
+    change(major, [](run::RunView& view) { view.isRolledBack = true; });
+    EXPECT_EQ(refusal(), u"");
+    change(addRun("major-upgrade", run::RunPhase::Cancelled),
+           [](run::RunView& view) { view.steps.clear(); });
+    EXPECT_EQ(refusal(), u"") << "it has undone its outage";
+    addRun("major-finish");
+    EXPECT_EQ(refusal(), u"newer-upgrade") << "the end of a colleague's upgrade";
+}
+
+TEST_F(LaterWork, AlsoForbidsARollbackThatNamesNoRun)
+{
+    procedure::Plan back = night.plan;
+    back.purpose = procedure::Purpose::Rollback;
+    back.work = {.kind = WorkKind::RollBack, .to = u"4.0.4"_s};
+    EXPECT_EQ(laterWorkRefusal(runs, back), std::nullopt);
+    addRun("major-upgrade");
+    EXPECT_EQ(laterWorkRefusal(runs, back).value_or(Error{}).code, u"newer-upgrade");
+    EXPECT_EQ(laterWorkRefusal(runs, night.plan), std::nullopt) << "no rollback";
+    const auto started = startWork(cluster, upgrades, runs, {.plan = back});
+    EXPECT_EQ(test::waitFor(started).error().code, u"newer-upgrade");
+}
+
+TEST_F(LaterWork, AMinorUpdateIsAnUpgradeWithoutARollback)
+{
+    const auto refused = rollbackRequest(runs, upgrades, addRun("update-postgresql"));
+    EXPECT_EQ(refused.error().code, u"no-rollback");
+    EXPECT_EQ(refused.error().cure, night.plan.undo);
+}
+
+class WorkOffers : public WorkFixture {
+protected:
+    std::vector<std::string> offered(const std::map<QString, QString>& facts)
+    {
+        ClusterSnapshot snapshot = *cluster.status()->snapshot;
+        snapshot.nodes.back().last.value().self.facts = facts;
+        HostUpdates host{.node = snapshot.nodes.front().id, .indexedAt = fixtures::sceneTime()};
+        host.packages = {
+            {.component = {u"patroni"_s, {}, shipped("upgrade-repository").id},
+             .name = u"patroni"_s,
+             .installed = u"4.0.4"_s,
+             .offered = {u"4.0.7"_s}},
+            {.component = {.id = u"postgresql"_s, .seriesProcedure = shipped("major-upgrade").id},
+             .name = u"postgresql-15"_s,
+             .installed = u"15.20"_s,
+             .newerSeries = {u"17"_s}}};
+        std::vector<std::string> all;
+        for (const WorkOffer& offer :
+             offersFor(snapshot, {host}, upgrades.shipped, fixtures::sceneTime())) {
+            all.push_back(toString(offer.work.kind).toStdString() + ' '
+                          + offer.work.to.toStdString());
+        }
+        return all;
+    }
+};
+
+TEST_F(WorkOffers, AreOnlyWhatCanBeStarted)
+{
+    EXPECT_THAT(offered({}), ElementsAre("upgrade 4.0.7", "rehearse 17"));
+    EXPECT_THAT(offered({{kRehearsalPrefix + u"version"_s, u"17"_s},
+                         {kRehearsalPrefix + u"result"_s, u"9 s"_s}}),
+                ElementsAre("upgrade 4.0.7", "rehearse 17", "upgrade 17"));
+    EXPECT_THAT(offered({{kKeptPrefix + u"version"_s, u"15"_s}}),
+                ElementsAre("finish ", "rollback "));
+}
+
+class UndoneWork : public WorkFixture {
+protected:
+    /// Whether `done` resolves the alert that `raise` has raised.
+    bool resolves(const std::function<void(Alerts&)>& raise, const Work& done)
+    {
+        const test::TempDir home;
+        const auto services = Services::open({.home = home.path(), .useKeychain = false}).value();
+        std::vector<bool> resolutions;
+        QObject::connect(&services->runAlerts(), &Alerts::reported, [&](const Alert& alert) {
+            resolutions.push_back(alert.resolvedAt.has_value());
+        });
+        raise(services->runAlerts());
+        EXPECT_THAT(resolutions, ElementsAre(false));
+        reportWork(services->runAlerts(), cluster.status().get(), done, std::nullopt);
+        return resolutions.size() == 2;
+    }
+    bool resolves(const Work& refused, const Work& done)
+    {
+        const Error why = makeError(ErrorKind::Precondition, u"checks-failed"_s, u"No"_s);
+        return resolves(
+            [&](Alerts& alerts) { reportWork(alerts, cluster.status().get(), refused, why); },
+            done);
+    }
+    Work asked(WorkKind kind, const char* component, const char* to)
+    {
+        return workAskedFor(kind, {.to = test::text(to), .component = test::text(component)},
+                            upgrades.shipped);
+    }
+};
+
+TEST_F(UndoneWork, IsResolvedOnlyByTheSameWork)
+{
+    const Work minor = asked(WorkKind::Upgrade, "PostgreSQL", "latest");
+    const Work major = asked(WorkKind::Upgrade, "postgresql", "17");
+    const Work rehearsal = asked(WorkKind::Rehearse, "postgresql", "17");
+    const Work patroni = asked(WorkKind::Upgrade, "patroni", "latest");
+    EXPECT_FALSE(resolves(minor, patroni));
+    EXPECT_FALSE(resolves(minor, rehearsal));
+    EXPECT_FALSE(resolves(major, rehearsal));
+    EXPECT_FALSE(resolves(major, minor));
+    EXPECT_FALSE(resolves(patroni, Work{WorkKind::Patch}));
+    EXPECT_TRUE(resolves(major, major));
+    EXPECT_TRUE(resolves(rehearsal, major));
+    EXPECT_TRUE(resolves(patroni, asked(WorkKind::Upgrade, "", "4.0.7")));
+    const RunViewPtr inWindow = runs.view(addRun("update-postgresql"));
+    EXPECT_TRUE(resolves(minor, workDoneBy(*inWindow, *cluster.status(), {}).value()));
+}
+
+TEST_F(UndoneWork, AnAlertOfRelease06IsResolvedByAnyUpgrade)
+{
+    const auto raise = [this](Alerts& alerts) {
+        alerts.raise({.id = undoneWorkId(cluster.status()->identity.id.value, u"upgrade"_s)});
+    };
+    EXPECT_TRUE(resolves(raise, asked(WorkKind::Upgrade, "postgresql", "latest")));
+    EXPECT_FALSE(resolves(raise, asked(WorkKind::Rehearse, "postgresql", "17")));
+}
+
+} // namespace
+} // namespace quorate::service
