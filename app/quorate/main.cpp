@@ -8,7 +8,7 @@
 #include "core/log/Streams.h"
 #include "core/os/Os.h"
 #include "core/os/Workstation.h"
-#include "core/service/run/ReportGlue.h"
+#include "core/service/history/ReportGlue.h"
 #include "core/translation/Languages.h"
 #include "ui/common/dialog/WidgetDialogs.h"
 #include "ui/connect/PromptDialog.h"

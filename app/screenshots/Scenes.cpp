@@ -4,7 +4,7 @@
 #include "core/base/Time.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/procedure/load/Loader.h"
-#include "core/service/run/ReportGlue.h"
+#include "core/service/history/ReportGlue.h"
 #include "tests/fixtures/ManyWorkers.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/connect/HostsPage.h"

@@ -3,7 +3,7 @@
 #include "app/screenshots/Scenes.h"
 #include "core/base/Time.h"
 
-#include "core/service/run/Rollback.h"
+#include "core/service/rollback/Rollback.h"
 #include "tests/fixtures/FailedUpgrade.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/upgrade/UpgradePane.h"

@@ -2,13 +2,13 @@
 # The runner alone, for its tests and for programs without the rest.
 quorate_library(NAME runner
   SOURCES
-    run/ClientWatch.cpp
-    run/Pace.cpp
-    run/RunLog.cpp
-    run/Runner.cpp
-    run/Runner.h
-    run/RunPolls.cpp
-    run/Survey.cpp
+    runner/ClientWatch.cpp
+    runner/Pace.cpp
+    runner/RunLog.cpp
+    runner/Runner.cpp
+    runner/Runner.h
+    runner/RunPolls.cpp
+    runner/Survey.cpp
     team/RecordOf.cpp
     team/RunPublisher.cpp
   LINKS quorate::run quorate::procedure quorate::platform Qt6::Network)
@@ -128,6 +128,16 @@ quorate_library(NAME service
     connection/PlatformHandle.cpp
     connection/PlatformHandle.h
     Context.cpp
+    coordinator/DueRun.cpp
+    coordinator/LeftLeases.cpp
+    coordinator/RunActivity.cpp
+    coordinator/RunAdmission.cpp
+    coordinator/RunForwarding.cpp
+    coordinator/RunServiceImpl.cpp
+    coordinator/RunServiceImpl.h
+    coordinator/StoppedRun.cpp
+    history/ReportGlue.cpp
+    history/RunBook.cpp
     plan/Admission.cpp
     plan/Estimates.cpp
     plan/HostNotices.cpp
@@ -144,41 +154,32 @@ quorate_library(NAME service
     plan/VendorPackages.cpp
     Pool.h
     ProcessLock.cpp
+    progress/Headline.cpp
+    progress/NodeProgress.cpp
+    progress/PlannedWork.cpp
+    progress/StopAdvice.cpp
+    progress/StoppedNode.cpp
+    progress/TimeLeft.cpp
     recovery/Advice.cpp
     recovery/BackupFiles.cpp
     recovery/Causes.cpp
     recovery/Recovery.cpp
     recovery/Remedies.cpp
     recovery/Trouble.cpp
-    run/DueRun.cpp
-    run/Headline.cpp
-    run/KeptEndings.cpp
-    run/LeftLeases.cpp
-    run/NodeProgress.cpp
-    run/PlannedWork.cpp
-    run/ReportGlue.cpp
-    run/Rollback.cpp
-    run/RunActivity.cpp
-    run/RunAdmission.cpp
-    run/RunBook.cpp
+    rollback/KeptEndings.cpp
+    rollback/LaterWork.cpp
+    rollback/Rollback.cpp
     run/RunEffects.cpp
-    run/RunForwarding.cpp
     run/RunService.cpp
     run/RunService.h
-    run/RunServiceImpl.cpp
-    run/RunServiceImpl.h
-    run/Salvage.cpp
-    run/StopAdvice.cpp
-    run/StoppedNode.cpp
-    run/StoppedRun.cpp
-    run/TakeOverOffer.cpp
-    run/TakeOvers.cpp
-    run/TimeLeft.cpp
     Services.cpp
     shared/DutyRouter.cpp
     shared/SharedChecks.cpp
     shared/Sharers.cpp
     SupportBundle.cpp
+    takeover/Salvage.cpp
+    takeover/TakeOverOffer.cpp
+    takeover/TakeOvers.cpp
     task/ClusterTasks.cpp
     task/TaskGuide.cpp
     task/TaskInput.cpp
@@ -188,7 +189,6 @@ quorate_library(NAME service
     UsageRecorder.h
     work/Choice.cpp
     work/Consents.cpp
-    work/LaterWork.cpp
     work/Offers.cpp
     work/Staging.cpp
     work/Staging.h

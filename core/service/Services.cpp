@@ -19,10 +19,10 @@
 #include "core/service/certificate/SigningRequests.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/Systems.h"
+#include "core/service/coordinator/RunServiceImpl.h"
+#include "core/service/history/ReportGlue.h"
 #include "core/service/plan/UpdateQueries.h"
 #include "core/service/plan/UpgradeServiceImpl.h"
-#include "core/service/run/ReportGlue.h"
-#include "core/service/run/RunServiceImpl.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -18,7 +18,7 @@ constexpr NoText kNoTexts[] = {
     {"^core/(base/Assert|run/Effects|simulate/(Driver|Model|Operator|Scenarios|Looks))", ""},
     {"^core/(metering/(TableHead|Packed)|procedure/Words)", ""}, // lists of words and fields
     // The log and the support bundle are in English.
-    {"^core/(base/Log|service/run/RunLog)", ""},
+    {"^core/(base/Log|service/runner/RunLog)", ""},
     {"^core/service/SupportBundle", "^Created: |Not included: |^The store %1 does not exist"},
     {"^core/(net/Handshake|store/Activity|platform/described/action/Jobs)", R"(^\[%1|^start job )"},
     {"^core/procedure/plan/PlanRead", "^(id|format|freshness) [a-z0-9 -]+$"},
@@ -81,7 +81,7 @@ constexpr NoText kNoTexts[] = {
     // Stored words, and what is matched in a server's response.
     {"", "^(cut off|not ready|not serving|rule broken|out of reach|licence log|table of "
          "events|control plane)$"},
-    {"^core/(run/Machine|service/run/Runner)", "^%1, (run|home) %2$"},
+    {"^core/(run/Machine|service/runner/Runner)", "^%1, (run|home) %2$"},
     {"^core/service/alert/WorkAlerts", "^cert renew$"},
     {"^core/service/team/OtherRunWatch", "^, home $"},
     {"^core/(certificate/X509|procedure/(Paths|load/LoaderSteps))",

@@ -26,6 +26,9 @@ const std::vector<Allowance>& allowances()
     static const std::vector<Allowance> list = {
         {"ssl-errors", "core/net/CurlTrust.cpp",
          "is the trust store's judge inside the handshake, for every connection"},
+        {"run-start", "core/service/run/RunService.h", "declares the start"},
+        {"run-start", "core/service/coordinator/", "admits and begins what the driver asks for"},
+        {"run-start", "core/service/takeover/", "continues a run that has had its consents"},
         {"platform-guess", "core/run/detail/Order.cpp",
          "replays the engines that made this distinction"},
         {"open-file", "core/os/Linux.cpp", "reads /proc, and lies below core/base"},

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/run/ReportGlue.h"
+#include "core/service/history/ReportGlue.h"
 
 namespace quorate::ui {
 

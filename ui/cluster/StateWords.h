@@ -4,7 +4,7 @@
 #include "core/quorum/NodeLabel.h"
 #include "core/service/cluster/ClusterRegistry.h"
 #include "core/service/cluster/ClusterService.h"
-#include "core/service/run/Headline.h"
+#include "core/service/progress/Headline.h"
 #include "ui/common/theme/Glyph.h"
 #include "ui/common/theme/Tokens.h"
 #include "ui/common/widget/QuorumBanner.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/ClusterHeader.h"
 
-#include "core/service/run/PlannedWork.h"
+#include "core/service/progress/PlannedWork.h"
 #include "core/service/team/OtherRuns.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/UpgradePane.h"
 
-#include "core/service/run/KeptEndings.h"
-#include "core/service/run/Rollback.h"
+#include "core/service/rollback/KeptEndings.h"
+#include "core/service/rollback/Rollback.h"
 #include "core/service/task/ClusterTasks.h"
 #include "ui/cluster/Practice.h"
 #include "ui/common/dialog/Dialogs.h"

@@ -10,9 +10,9 @@
 #include "core/domain/ClusterTraits.h"
 #include "core/run/Availability.h"
 #include "core/run/Unserved.h"
-#include "core/service/run/NodeProgress.h"
-#include "core/service/run/Rollback.h"
-#include "core/service/run/StopAdvice.h"
+#include "core/service/progress/NodeProgress.h"
+#include "core/service/progress/StopAdvice.h"
+#include "core/service/rollback/Rollback.h"
 
 #include <QTimer>
 

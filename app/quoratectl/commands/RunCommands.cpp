@@ -10,7 +10,7 @@
 #include "core/run/Availability.h"
 #include "core/run/Machine.h"
 #include "core/run/Unserved.h"
-#include "core/service/run/Rollback.h"
+#include "core/service/rollback/Rollback.h"
 
 #include <QDateTime>
 #include <QTimer>

@@ -14,7 +14,7 @@
 #include "core/quorum/NodeReason.h"
 #include "core/quorum/Service.h"
 #include "core/quorum/Standing.h"
-#include "core/service/run/Headline.h"
+#include "core/service/progress/Headline.h"
 #include "core/service/team/OtherRuns.h"
 
 #include <QJsonDocument>

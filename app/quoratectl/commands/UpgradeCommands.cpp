@@ -8,7 +8,7 @@
 #include "app/quoratectl/commands/StartWork.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/plan/SavedPlan.h"
-#include "core/service/run/Rollback.h"
+#include "core/service/rollback/Rollback.h"
 
 #include <QDir>
 

@@ -4,7 +4,7 @@
 #include "core/domain/PlatformFacts.h"
 #include "core/run/StopCause.h"
 #include "core/run/Unserved.h"
-#include "core/service/run/Headline.h"
+#include "core/service/progress/Headline.h"
 
 #include "core/domain/HostNotes.h"
 #include "core/quorum/LostSight.h"

@@ -3,8 +3,8 @@
 
 #include "core/quorum/Service.h"
 #include "core/service/alert/PlannedTrouble.h"
-#include "core/service/run/Headline.h"
-#include "core/service/run/PlannedWork.h"
+#include "core/service/progress/Headline.h"
+#include "core/service/progress/PlannedWork.h"
 #include "core/service/team/OtherRuns.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 #include "core/service/work/Choice.h"
 
 #include "core/service/plan/Patching.h"
-#include "core/service/run/KeptEndings.h"
+#include "core/service/rollback/KeptEndings.h"
 
 #include <algorithm>
 

@@ -4,8 +4,8 @@
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/plan/UpdateNotices.h"
 #include "core/service/plan/UpgradeServiceImpl.h"
+#include "core/service/rollback/LaterWork.h"
 #include "core/service/work/Choice.h"
-#include "core/service/work/LaterWork.h"
 
 #include <algorithm>
 

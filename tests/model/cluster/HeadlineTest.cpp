@@ -3,8 +3,8 @@
 
 #include "core/domain/OwnWords.h"
 #include "core/quorum/Service.h"
+#include "core/service/progress/Headline.h"
 #include "core/service/recovery/Trouble.h"
-#include "core/service/run/Headline.h"
 #include "tests/fixtures/FixtureServices.h"
 
 namespace quorate::service {

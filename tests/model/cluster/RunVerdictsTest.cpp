@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/WorkAlerts.h"
-#include "core/service/run/NodeProgress.h"
-#include "core/service/run/TimeLeft.h"
+#include "core/service/progress/NodeProgress.h"
+#include "core/service/progress/TimeLeft.h"
 #include "tests/fixtures/CancelledRestart.h"
 #include "tests/support/Test.h"
 

@@ -8,7 +8,7 @@
 #include "core/service/alert/ActivityFeed.h"
 #include "core/service/alert/Attention.h"
 #include "core/service/alert/Timeline.h"
-#include "core/service/run/ReportGlue.h"
+#include "core/service/history/ReportGlue.h"
 #include "tests/fixtures/FixtureCertificates.h"
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/support/TempDir.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/sandbox/LiveWindow.h"
 
-#include "core/service/run/ReportGlue.h"
+#include "core/service/history/ReportGlue.h"
 
 #include "app/sandbox/Files.h"
 

@@ -2,8 +2,8 @@
 #include "tests/ui/window/WindowFixture.h"
 
 #include "core/service/change/MemberChanges.h"
+#include "core/service/progress/Headline.h"
 #include "core/service/recovery/Remedies.h"
-#include "core/service/run/Headline.h"
 #include "tests/fixtures/CancelledRestart.h"
 #include "tests/fixtures/FailedUpgrade.h"
 #include "ui/common/table/TableView.h"

@@ -3,7 +3,7 @@
 #include "tests/ui/window/WindowFixture.h"
 
 #include "core/procedure/plan/NoReturn.h"
-#include "core/service/run/Rollback.h"
+#include "core/service/rollback/Rollback.h"
 #include "tests/fixtures/FailedUpgrade.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/wizard/MethodChoice.h"

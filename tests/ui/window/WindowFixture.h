@@ -9,7 +9,7 @@
 #include "core/procedure/plan/Planner.h"
 #include "core/service/alert/ActivityFeed.h"
 #include "core/service/alert/Timeline.h"
-#include "core/service/run/ReportGlue.h"
+#include "core/service/history/ReportGlue.h"
 #include "tests/fixtures/FixtureRuns.h"
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/ui/common/DialogsFake.h"

@@ -2,7 +2,7 @@
 #include "core/base/PackedJson.h"
 #include "core/domain/ClusterSize.h"
 #include "core/run/SnapshotJson.h"
-#include "core/service/run/RunPolls.h"
+#include "core/service/runner/RunPolls.h"
 #include "tests/support/Test.h"
 #include "tests/unit/run/RunPlans.h"
 #include "tests/unit/runner/ManualTime.h"

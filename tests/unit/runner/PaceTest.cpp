@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/service/run/Pace.h"
+#include "core/service/runner/Pace.h"
 
 #include "tests/support/Test.h"
 #include "tests/unit/run/RunPlans.h"

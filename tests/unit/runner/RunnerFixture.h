@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/run/Runner.h"
+#include "core/service/runner/Runner.h"
 #include "tests/support/Test.h"
 #include "tests/unit/run/RunPlans.h"
 #include "tests/unit/runner/ModelPlatform.h"

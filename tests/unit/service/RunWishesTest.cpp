@@ -2,9 +2,9 @@
 // What one process asks of the one that drives a run comes true in time and in order, or never.
 #include "core/procedure/plan/Planner.h"
 #include "core/service/connection/ClusterRegistryImpl.h"
+#include "core/service/coordinator/RunServiceImpl.h"
 #include "core/service/plan/Estimates.h"
-#include "core/service/run/RunServiceImpl.h"
-#include "core/service/run/Runner.h"
+#include "core/service/runner/Runner.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 #include "tests/unit/run/RunPlans.h"

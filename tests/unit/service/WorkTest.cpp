@@ -8,9 +8,9 @@
 #include "core/service/alert/AlertNews.h"
 #include "core/service/alert/Alerts.h"
 #include "core/service/alert/WorkAlerts.h"
-#include "core/service/run/Rollback.h"
+#include "core/service/rollback/LaterWork.h"
+#include "core/service/rollback/Rollback.h"
 #include "core/service/work/Choice.h"
-#include "core/service/work/LaterWork.h"
 #include "core/service/work/Offers.h"
 #include "tests/support/TempDir.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/domain/ClusterSize.h"
 #include "core/procedure/NodeTargets.h"
-#include "core/service/run/NodeProgress.h"
+#include "core/service/progress/NodeProgress.h"
 #include "ui/common/Format.h"
 #include "ui/upgrade/plan/PhaseGroups.h"
 

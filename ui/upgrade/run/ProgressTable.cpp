@@ -2,7 +2,7 @@
 #include "ui/upgrade/run/ProgressTable.h"
 
 #include "core/domain/ClusterSize.h"
-#include "core/service/run/NodeProgress.h"
+#include "core/service/progress/NodeProgress.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 

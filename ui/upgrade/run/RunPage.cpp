@@ -2,7 +2,7 @@
 #include "ui/upgrade/run/RunPage.h"
 
 #include "core/base/VisibleText.h"
-#include "core/service/run/Rollback.h"
+#include "core/service/rollback/Rollback.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Card.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/run/StopAdvice.h"
+#include "core/service/progress/StopAdvice.h"
 #include "ui/common/widget/ProblemCard.h"
 #include "ui/upgrade/plan/PlanFacts.h"
 

@@ -2,7 +2,7 @@
 #include "ui/upgrade/run/RunProgress.h"
 
 #include "core/domain/ClusterSize.h"
-#include "core/service/run/NodeProgress.h"
+#include "core/service/progress/NodeProgress.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Fold.h"

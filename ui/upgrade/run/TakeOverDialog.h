@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/run/TakeOvers.h"
+#include "core/service/takeover/TakeOvers.h"
 #include "ui/context/UiContext.h"
 
 class QDialog;

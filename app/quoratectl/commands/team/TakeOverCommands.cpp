@@ -4,7 +4,7 @@
 #include "app/quoratectl/commands/Follow.h"
 #include "app/quoratectl/commands/RunChoice.h"
 #include "app/quoratectl/commands/team/OtherRunCommands.h"
-#include "core/service/run/TakeOvers.h"
+#include "core/service/takeover/TakeOvers.h"
 
 namespace quorate::ctl {
 namespace {

@@ -1,0 +1,546 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/history/RunBook.h"
+
+#include "core/base/Json.h"
+#include "core/base/Log.h"
+#include "core/procedure/plan/Planner.h"
+#include "core/run/Machine.h"
+#include "core/run/Replay.h"
+#include "core/run/SnapshotJson.h"
+#include "core/service/ProcessLock.h"
+#include "core/service/history/ReportGlue.h"
+#include "core/service/plan/UpgradeServiceImpl.h"
+#include "core/service/run/RunEffects.h"
+
+#include <QDir>
+#include <QFile>
+#include <QJsonDocument>
+#include <QUuid>
+
+#include <algorithm>
+
+namespace quorate::service {
+
+namespace {
+
+/// Activity entries searched for those of a run. Our own choice: a year of heavy use.
+constexpr int kActivityMax = 20'000;
+
+/// Never overwrites an existing report: the run gets its own subfolder instead.
+QString ownFolder(const QString& folder, const RunId& id)
+{
+    const QDir into(folder);
+    const bool isTaken = into.exists(QStringLiteral("report.html"))
+                         || into.exists(QStringLiteral("report.pdf"))
+                         || into.exists(QStringLiteral("report.json"))
+                         || into.exists(QStringLiteral("evidence.zip"));
+    return isTaken ? into.filePath(QStringLiteral("run-") + id.value) : folder;
+}
+
+template <typename View>
+std::shared_ptr<const View> withRestored(const store::RunRow& row,
+                                         const std::shared_ptr<const View>& view)
+{
+    if (!view || !row.restoredAt || openTitles(*view).isEmpty()) {
+        return view;
+    }
+    auto shown = std::make_shared<View>(*view);
+    run::closeObligations(*shown, *row.restoredAt);
+    shown->sentence = Text::join(
+        {shown->sentence,
+         Text::tr("%1 confirmed that the cleanup was completed manually").arg(row.restoredBy)},
+        ". ");
+    return shown;
+}
+
+/// The rollbacks among the entries, the oldest first.
+std::vector<RunSummaryPtr> rollbacksIn(const std::vector<RunBook::Entry>& entries)
+{
+    std::vector<RunSummaryPtr> found;
+    for (const RunBook::Entry& entry : entries) {
+        if (const RunSummaryPtr each = entry.summary(); each && !each->rollsBack.value.isEmpty()) {
+            found.insert(found.begin(), each);
+        }
+    }
+    return found;
+}
+
+template <typename View>
+std::shared_ptr<const View> withRollbacks(const std::vector<RunSummaryPtr>& rollbacks,
+                                          std::shared_ptr<const View> view)
+{
+    for (const RunSummaryPtr& rollback : rollbacks) {
+        if (view && rollback->rollsBack == view->id) {
+            auto shown = std::make_shared<View>(*view);
+            applyRollback(*shown, *rollback);
+            view = std::move(shown);
+        }
+    }
+    return view;
+}
+
+/// Null if there is none, or if it does not fit its run.
+RunSummaryPtr storedSummary(const store::RunRow& row)
+{
+    auto read = parseJsonObject(row.summary).and_then(run::summaryFromJson);
+    const bool fits =
+        read && row.ended && read->id == row.id && run::toString(read->phase) == row.outcome;
+    return fits ? std::make_shared<const run::RunSummary>(*std::move(read)) : nullptr;
+}
+
+/// Keeps the run in the lists, so that an older one does not pass for the newest.
+RunSummaryPtr damagedSummary(store::Store& store, const store::RunRow& row, const Error& problem)
+{
+    auto summary = std::make_shared<run::RunSummary>();
+    const auto profile = store.clusters().profile(row.cluster);
+    summary->id = row.id;
+    summary->cluster = {.id = row.cluster,
+                        .name = profile ? profile->file.name : row.cluster.value};
+    summary->title = row.title;
+    summary->startedBy = row.startedBy;
+    summary->startedAt = row.createdAt;
+    summary->phase = run::RunPhase::Failed;
+    summary->sentence = problem.message;
+    summary->isDamaged = true;
+    return summary;
+}
+
+/// A run that never wrote its first record counts as failed.
+run::RunPhase outcomeOf(run::RunPhase last)
+{
+    return last == run::RunPhase::Ready ? run::RunPhase::Failed : last;
+}
+
+} // namespace
+
+RunId newRunId()
+{
+    constexpr int kDigits = 8; // enough to tell runs apart, short enough to type
+    return RunId{QUuid::createUuid().toString(QUuid::Id128).left(kDigits)};
+}
+
+Error unknownRun(const RunId& id)
+{
+    return makeError(ErrorKind::NotFound, QStringLiteral("run-unknown"),
+                     Text::tr("Run \"%1\" was not found").arg(id.value),
+                     Text::tr("Check the run ID in the list of runs"));
+}
+
+Result<procedure::Plan> RunBook::storedPlan(const store::RunRow& row) const
+{
+    return procedure::planFromYaml(row.planYaml, row.id.value).map([&](procedure::Plan plan) {
+        procedure::applyTextSources(plan, QJsonDocument::fromJson(row.planSources).object());
+        return withWork(std::move(plan));
+    });
+}
+
+procedure::Plan RunBook::withWork(procedure::Plan plan) const
+{
+    if (plan.work) {
+        return plan;
+    }
+    const auto [known, isNew] = m_workOfProcedures.try_emplace(plan.procedure);
+    if (isNew) {
+        for (const auto& each : readProcedures(m_context, plan.cluster.system.id).procedures) {
+            m_workOfProcedures[each.id] = each.work;
+        }
+    }
+    if (known->second) {
+        plan.work = procedure::plannedWork(*known->second, plan);
+        plan.work->nodes = plan.order; // which of them were asked for was not stored
+    }
+    return plan;
+}
+
+RunViewPtr shownView(const store::RunRow& row, const RunViewPtr& view)
+{
+    return withRestored(row, view);
+}
+
+void RunBook::reload()
+{
+    auto rows = m_context.store.journal().runs();
+    if (!rows) {
+        log::warning(rows.error());
+        return;
+    }
+    std::vector<Entry> entries;
+    for (store::RunRow& row : *rows) {
+        const auto known = std::ranges::find(m_entries, row.id, &Entry::id);
+        const bool isKnown = known != m_entries.end();
+        const bool settled = isKnown && (known->row.ended || (known->view && isOurs(row.id)));
+        Entry entry = settled ? *known : Entry{.row = {}, .view = {}, .stored = storedSummary(row)};
+        entry.row = std::move(row);
+        if (!settled && !entry.stored) {
+            // Check the lock first: a driver writes its last record before it unlocks.
+            entry.drivenElsewhere = !entry.row.ended && isDrivenElsewhere(entry.id());
+            readJournal(entry);
+        }
+        entry.view = withRestored(entry.row, entry.view);
+        entry.stored = withRestored(entry.row, entry.stored);
+        if (entry.problem && !entry.row.ended && (!isKnown || known->problem != entry.problem)) {
+            log::warning(*entry.problem);
+        }
+        endIfAbandoned(entry);
+        entries.push_back(std::move(entry));
+    }
+    m_entries = std::move(entries);
+}
+
+void RunBook::readJournal(Entry& entry) const
+{
+    const Result<RunViewPtr> read = viewFromJournal(entry.row, entry.drivenElsewhere);
+    entry.view = withRestored(entry.row, read.value_or(nullptr));
+    entry.problem = read ? std::nullopt : std::optional(read.error());
+    entry.stored = !read && entry.row.ended
+                       ? damagedSummary(m_context.store, entry.row, read.error())
+                       : nullptr;
+    const QByteArray summary =
+        read && run::isEnded((*read)->phase)
+            ? QJsonDocument(run::summaryToJson(**read)).toJson(QJsonDocument::Compact)
+            : QByteArray();
+    if (summary != entry.row.summary) { // if this fails, the next start is only slower
+        static_cast<void>(m_context.store.journal().setSummary(entry.id(), summary));
+    }
+}
+
+/// A process that exited before a run's first record, or right after its last, leaves nothing to
+/// resume. The run would block its cluster forever.
+void RunBook::endIfAbandoned(Entry& entry)
+{
+    if (!entry.view || entry.row.ended || entry.drivenElsewhere || isOurs(entry.id())) {
+        return;
+    }
+    const run::RunPhase phase = outcomeOf(entry.view->phase);
+    if (run::isEnded(phase)) {
+        entry.row.outcome = run::toString(phase);
+        entry.row.ended =
+            m_context.store.journal().endRun(entry.id(), entry.row.outcome).has_value();
+    }
+}
+
+Result<RunViewPtr> RunBook::viewFromJournal(const store::RunRow& row, bool drivenElsewhere) const
+{
+    const Text name = Text::tr("run %1").arg(row.id.value);
+    const auto plan = storedPlan(row);
+    const auto records = m_journal.read(row.id);
+    if (!plan || !records) {
+        return fail((plan ? records.error() : plan.error()).withContext(name));
+    }
+    auto state = m_replays.replay(*plan, row.id, *records);
+    if (!state) {
+        return fail(std::move(state).error().withContext(name));
+    }
+    if (row.ended && run::toString(outcomeOf(state->phase)) != row.outcome) {
+        return fail(
+            ErrorKind::Storage, QStringLiteral("journal-broken"),
+            Text::tr("The journal of run %1 does not record how the run ended").arg(row.id.value),
+            Text::tr("Restore the store from a backup"));
+    }
+    const TimePoint now = m_context.clock->now();
+    if (!run::isEnded(state->phase) && !drivenElsewhere) {
+        *state = run::step(*plan, *std::move(state),
+                           {.at = now, .body = run::event::Interrupted{}, .memory = {}})
+                     .state;
+    }
+    auto view = std::make_shared<run::RunView>(run::viewOf(*plan, *state, now));
+    view->planHash = row.planHash;
+    return RunViewPtr(std::move(view));
+}
+
+QString RunBook::lockPath(const RunId& id) const
+{
+    return m_context.home + QStringLiteral("/run-%1.lock").arg(id.value);
+}
+
+bool RunBook::isDrivenElsewhere(const RunId& id) const
+{
+    // Trying a vacant lock takes it for a moment, and other processes would take us for the driver.
+    if (isOurs(id) || !QFile::exists(lockPath(id))) {
+        return false;
+    }
+    const auto lock = lockOf(id);
+    // Failing to write the lock file (a full disk, say) does not mean that it is held.
+    return !lock->tryLock(0) && lock->error() == QLockFile::LockFailedError;
+}
+
+/// If another machine still drives the run, it holds the cluster's lease.
+std::unique_ptr<QLockFile> RunBook::lockOf(const RunId& id) const
+{
+    return processLock(lockPath(id));
+}
+
+RunBook::Entry* RunBook::entryOf(const RunId& id) const
+{
+    const auto found = std::ranges::find(m_entries, id, &Entry::id);
+    if (found == m_entries.end()) {
+        return nullptr;
+    }
+    if (found->stored && !found->problem) {
+        readJournal(*found);
+    }
+    return &*found;
+}
+
+std::vector<RunSummaryPtr> RunBook::runs() const
+{
+    std::vector<RunSummaryPtr> list;
+    const std::vector<RunSummaryPtr> rollbacks = rollbacksIn(m_entries);
+    for (const Entry& entry : m_entries) {
+        if (entry.summary()) {
+            // A scheduled run is newer than the runs that began while it waited.
+            auto overtaken = list.end();
+            while (overtaken != list.begin() && entry.row.createdAt < overtaken[-1]->startedAt
+                   && overtaken[-1]->startedAt < entry.summary()->startedAt) {
+                --overtaken;
+            }
+            list.insert(overtaken, withRollbacks(rollbacks, entry.summary()));
+        }
+    }
+    return list;
+}
+
+RunViewPtr RunBook::view(const RunId& id) const
+{
+    const Entry* found = entryOf(id);
+    return found == nullptr ? RunViewPtr() : withRollbacks(rollbacksIn(m_entries), found->view);
+}
+
+std::optional<procedure::Plan> RunBook::planOf(const RunId& id) const
+{
+    const Entry* found = entryOf(id);
+    auto plan = found != nullptr ? storedPlan(found->row) : fail(unknownRun(id));
+    return plan ? std::optional(*std::move(plan)) : std::nullopt;
+}
+
+std::optional<RunId> RunBook::activeRun(const ClusterId& cluster) const
+{
+    const auto found = std::ranges::find_if(m_entries, [&cluster](const Entry& entry) {
+        return entry.row.cluster == cluster && !entry.row.ended && entry.view
+               && !entry.view->scheduledFor;
+    });
+    return found == m_entries.end() ? std::nullopt : std::optional(found->row.id);
+}
+
+/// Another process may have begun the run since it was last read.
+bool RunBook::isScheduled(const store::RunRow& row) const
+{
+    const Entry* known = entryOf(row.id);
+    RunViewPtr seen = known != nullptr ? known->view : nullptr;
+    if (known == nullptr || (seen && seen->scheduledFor && !isOurs(row.id))) {
+        seen = viewFromJournal(row, true).value_or(nullptr);
+    }
+    return seen && seen->scheduledFor;
+}
+
+std::optional<RunId> RunBook::activeInStore(const ClusterId& cluster) const
+{
+    const auto rows = m_context.store.journal().runs();
+    if (!rows) {
+        return std::nullopt;
+    }
+    for (const store::RunRow& row : *rows) {
+        if (row.cluster == cluster && !row.ended && !isScheduled(row)) {
+            return row.id;
+        }
+    }
+    return std::nullopt;
+}
+
+/// An unreadable run cannot be resumed, only abandoned. Otherwise it would block new runs forever.
+Result<void> RunBook::commandUnreadable(Entry& entry, run::RunCommand command)
+{
+    if (command != run::RunCommand::Cancel) {
+        return fail(*entry.problem);
+    }
+    const QString outcome = run::toString(run::RunPhase::Failed);
+    Result<void> done = m_context.store.journal().endRun(entry.row.id, outcome);
+    if (done) {
+        entry.row.ended = true;
+        entry.row.outcome = outcome;
+        entry.stored = damagedSummary(m_context.store, entry.row, *entry.problem);
+        done = m_context.store.log().addActivity(
+            m_context.actor(), entry.row.cluster, QStringLiteral("run"),
+            Text::tr("Run %1 was abandoned: %2").arg(entry.row.id.value, entry.problem->message));
+        Q_EMIT m_service.runsChanged();
+    }
+    return done;
+}
+
+/// Updates only the "restored" fields of the row: `ended` must stay consistent with the view.
+Result<void> RunBook::readRestored(Entry& entry)
+{
+    auto row = m_context.store.journal().run(entry.row.id);
+    if (!row) {
+        return fail(std::move(row).error());
+    }
+    entry.row.restoredAt = row->restoredAt;
+    entry.row.restoredBy = row->restoredBy;
+    const RunViewPtr before = entry.view;
+    entry.view = shownView(entry.row, before);
+    if (entry.view != before) {
+        Q_EMIT m_service.runChanged(row->id);
+    }
+    return {};
+}
+
+Result<void> RunBook::confirmRestored(const RunId& id)
+{
+    Entry* entry = entryOf(id);
+    if (!entry || !entry->view) {
+        return fail(entry && entry->problem ? *entry->problem : unknownRun(id));
+    }
+    if (!entry->row.ended && !run::isEnded(entry->view->phase)) {
+        return fail(ErrorKind::Precondition, QStringLiteral("not-ended"),
+                    Text::tr("Run %1 is still active").arg(id.value),
+                    Text::tr("Resume or cancel the run. It performs its own cleanup"));
+    }
+    const ClusterId cluster = entry->row.cluster;    // a copy: slots may trigger a reload
+    if (auto known = readRestored(*entry); !known) { // another process may have confirmed it
+        return known;
+    }
+    entry = entryOf(id);
+    const TextList titles = entry && entry->view ? openTitles(*entry->view) : TextList();
+    if (titles.isEmpty()) {
+        return fail(ErrorKind::Precondition, QStringLiteral("nothing-open"),
+                    Text::tr("Run %1 has no pending cleanup tasks").arg(id.value));
+    }
+    const QString actor = m_context.actor();
+    if (auto kept = m_context.store.journal().setRestored(id, actor); !kept) {
+        return kept;
+    }
+    const auto noted = m_context.store.log().addActivity(
+        actor, cluster, QStringLiteral("run"),
+        Text::tr("%1 confirmed that the cleanup of run %2 was completed manually: %3")
+            .arg(actor, id.value, Text::join(titles, "; ")));
+    const auto known = readRestored(*entry);
+    return noted ? known : noted;
+}
+
+void RunBook::lookElsewhere()
+{
+    const std::vector<Entry> before = m_entries;
+    reload();
+    const bool sameRuns =
+        std::ranges::equal(before, m_entries, [](const Entry& left, const Entry& right) {
+            return left.row.id == right.row.id && left.isDamaged() == right.isDamaged();
+        });
+    for (const Entry& entry : m_entries) {
+        const auto old = std::ranges::find(before, entry.row.id, &Entry::id);
+        if (old != before.end() && old->summary() != entry.summary()
+            && !(old->view && entry.view && *old->view == *entry.view)) {
+            Q_EMIT m_service.runChanged(entry.row.id);
+        }
+    }
+    if (!sameRuns) {
+        Q_EMIT m_service.runsChanged();
+    }
+}
+
+std::optional<Error> RunBook::problemOf(const RunId& id) const
+{
+    const Entry* found = entryOf(id);
+    return found == nullptr ? std::optional(unknownRun(id)) : found->problem;
+}
+
+std::vector<RunId> RunBook::damagedRuns(const ClusterId& cluster) const
+{
+    std::vector<RunId> list;
+    for (const Entry& entry : m_entries) {
+        if (entry.row.cluster == cluster && entry.isDamaged()) {
+            list.push_back(entry.row.id);
+        }
+    }
+    return list;
+}
+
+bool RunBook::wasGivenUp(const ClusterId& cluster) const
+{
+    const auto newest =
+        std::ranges::find(m_entries, cluster, [](const Entry& entry) { return entry.row.cluster; });
+    return newest != m_entries.end() && newest->row.ended && newest->problem;
+}
+
+/// Like the evidence, a report shows only what the journal proves.
+Result<ReportInput> RunBook::reportOfOne(const RunId& id) const
+{
+    const Entry* entry = entryOf(id);
+    if (!entry || !entry->view) {
+        return fail(problemOf(id).value_or(unknownRun(id)));
+    }
+    auto plan = storedPlan(entry->row);
+    auto records = m_journal.read(id);
+    if (!plan || !records) {
+        return fail(plan ? records.error() : plan.error());
+    }
+    const RunViewPtr proved = entry->row.restoredAt
+                                  ? viewFromJournal(entry->row, false).value_or(entry->view)
+                                  : entry->view;
+    return ReportInput{.row = entry->row,
+                       .plan = *std::move(plan),
+                       .view = *withRollbacks(rollbacksIn(m_entries), proved),
+                       .journal = *std::move(records)};
+}
+
+Result<ReportInput> RunBook::reportOf(const RunId& id) const
+{
+    auto input = reportOfOne(id);
+    if (!input) {
+        return input;
+    }
+    std::vector<RunId> story{input->view.rollsBack.value.isEmpty() ? id : input->view.rollsBack};
+    for (const RunSummaryPtr& rollback : rollbacksIn(m_entries)) {
+        if (rollback->rollsBack == story.front()) {
+            story.push_back(rollback->id);
+        }
+    }
+    std::erase(story, id);
+    for (const RunId& other : story) {
+        if (auto linked =
+                reportOfOne(other)) { // a damaged run must not withhold the other's report
+            input->linked.push_back(*std::move(linked));
+        }
+    }
+    return input;
+}
+
+Async<QStringList> RunBook::exportReport(RunId id, QString folder, Pool& pool)
+{
+    auto read = reportOf(id);
+    if (!read) {
+        return ready<QStringList>(fail(std::move(read).error()));
+    }
+    if (!m_context.reports) {
+        return ready<QStringList>(fail(ErrorKind::Precondition, QStringLiteral("no-reports"),
+                                       Text::tr("This build does not support reports")));
+    }
+    ReportInput input = *std::move(read);
+    auto activity = m_context.store.log().activity(kActivityMax);
+    if (!activity) {
+        return ready<QStringList>(fail(std::move(activity).error()));
+    }
+    input.activity = *std::move(activity);
+    const Resolver<QStringList> out;
+    deliver(evidenceKey(m_context.secrets, m_context.actor(), m_context.clock->now()), &m_service,
+            [this, &pool, out, folder = ownFolder(folder, id),
+             input = std::move(input)](const Result<EvidenceKey>& key) mutable {
+                input.signer = key ? key->signer : nullptr;
+                input.unsignedBecause = key ? key->unsignedBecause : key.error().message;
+                if (input.signer) {
+                    rememberSigner(m_context.store, *input.signer);
+                }
+                auto work = [input = std::move(input), folder, reports = m_context.reports](
+                                const std::stop_token&) { return reports->write(input, folder); };
+                deliver(pool.run<QStringList>(std::move(work), {}), &m_service,
+                        [out](Result<QStringList> paths) { out.resolve(std::move(paths)); });
+            });
+    return out.future();
+}
+
+QString RunBook::reportHtml(const RunId& id) const
+{
+    const auto input = reportOf(id);
+    return input && m_context.reports ? m_context.reports->html(*input) : QString();
+}
+
+} // namespace quorate::service
