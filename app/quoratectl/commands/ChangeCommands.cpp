@@ -35,15 +35,7 @@ bool mayChange(Session& session, const service::Change& change, bool needsName,
                               Text::tr("Confirm with --confirm %1").arg(cluster.name)));
         return false;
     }
-    if (arguments.has("--yes")) {
-        return true;
-    }
-    if (!isTerminal()) {
-        session.endWith(usage(Text::tr("Cannot ask for confirmation without a terminal"),
-                              Text::tr("Add --yes to confirm")));
-        return false;
-    }
-    return isTypedYes(session, change.title);
+    return isConfirmed(session, change.title);
 }
 
 void followChange(Session& session, service::ClusterService& cluster)
@@ -71,14 +63,22 @@ void followChange(Session& session, service::ClusterService& cluster)
 
 } // namespace
 
-bool isTypedYes(Session& session, const Text& title)
+bool isConfirmed(Session& session, const Text& title)
 {
+    if (session.arguments().has("--yes")) {
+        return true;
+    }
+    if (!isTerminal()) {
+        session.endWith(usage(Text::tr("Cannot ask for confirmation without a terminal"),
+                              Text::tr("Add --yes to confirm")));
+        return false;
+    }
     QTextStream in(stdin);
     print(Text::tr("%1? Type yes to continue:").arg(title));
     if (in.readLine().trimmed() == QLatin1String("yes")) {
         return true;
     }
-    print(Text::tr("Nothing was sent."));
+    print(Text::tr("No changes were made."));
     session.end(kRefused);
     return false;
 }

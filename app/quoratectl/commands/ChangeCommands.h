@@ -6,8 +6,8 @@
 /// What the commands that change a cluster have in common.
 namespace quorate::ctl {
 
-/// Asks on the terminal. Ends the session if it returns false.
-[[nodiscard]] bool isTypedYes(Session& session, const Text& title);
+/// By --yes, or else on the terminal. Ends the session if it returns false.
+[[nodiscard]] bool isConfirmed(Session& session, const Text& title);
 
 inline const OptionSpec kYesOption{"--yes", "", Text::tr("do not ask for confirmation")};
 inline const OptionSpec kConfirmOption{

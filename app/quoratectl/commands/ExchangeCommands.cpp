@@ -241,27 +241,6 @@ void follow(Session& session, const ClusterId& id, Async<ExchangeProgress> progr
                                         [&session](const auto& end) { sayProgress(session, end); });
 }
 
-/// Ends the session if it returns false.
-[[nodiscard]] bool hasConsent(Session& session, const Text& question)
-{
-    if (session.arguments().has("--yes")) {
-        return true;
-    }
-    if (!isTerminal()) {
-        session.endWith(usage(Text::tr("Cannot ask for confirmation without a terminal"),
-                              Text::tr("Add --yes to confirm")));
-        return false;
-    }
-    QTextStream in(stdin);
-    print(Text::tr("%1 Type yes to continue:").arg(question));
-    if (in.readLine().trimmed() == QLatin1String("yes")) {
-        return true;
-    }
-    print(Text::tr("No changes were made."));
-    session.end(kRefused);
-    return false;
-}
-
 void apply(Session& session, const ExchangeWish& wish, const ExchangePreview& preview)
 {
     const Arguments& arguments = session.arguments();
@@ -275,7 +254,7 @@ void apply(Session& session, const ExchangeWish& wish, const ExchangePreview& pr
         printPreview(session, preview);
     }
     if (preview.onHosts) {
-        if (hasConsent(session, Text::tr("Replace these files?"))) {
+        if (isConfirmed(session, Text::tr("Replace these files"))) {
             service::ClusterService& cluster = *session.services().clusters().service(wish.cluster);
             followStart(session, cluster,
                         session.services().exchanges().startRun(wish, preview.differences,
@@ -284,9 +263,9 @@ void apply(Session& session, const ExchangeWish& wish, const ExchangePreview& pr
         return;
     }
     const Text question =
-        Text::tr("Install the certificate on %n endpoints?",
-                 "Install the certificate on %n endpoint?", preview.pair.sites.size());
-    if (preview.isByHand || hasConsent(session, question)) {
+        Text::tr("Install the certificate on %n endpoints",
+                 "Install the certificate on %n endpoint", preview.pair.sites.size());
+    if (preview.isByHand || isConfirmed(session, question)) {
         follow(session, wish.cluster, session.services().exchanges().apply(wish));
     }
 }
@@ -370,7 +349,7 @@ void restoreSavedPair(Session& session, const ClusterId& id)
                 printLabelled(Text::tr("Certificate"), target.identity);
                 printVerdict(importVerdict(target));
             }
-            if (hasConsent(session, Text::tr("Restore this certificate?"))) {
+            if (isConfirmed(session, Text::tr("Restore this certificate"))) {
                 follow(session, id,
                        session.services().exchanges().goBack(
                            id, pair, folder, target.sha256, restartConsentOf(session.arguments())));

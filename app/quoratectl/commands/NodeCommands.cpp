@@ -46,22 +46,7 @@ bool confirm(Session& session, const service::ActPreview& preview, Environment e
                             .arg(nodeName)));
         return false;
     }
-    if (arguments.has("--yes")) {
-        return true;
-    }
-    if (!isTerminal()) {
-        session.endWith(usage(Text::tr("Cannot ask for confirmation without a terminal"),
-                              Text::tr("Add --yes to confirm")));
-        return false;
-    }
-    QTextStream in(stdin);
-    print(Text::tr("%1? Type yes to continue:").arg(preview.title));
-    if (in.readLine().trimmed() == QLatin1String("yes")) {
-        return true;
-    }
-    print(Text::tr("No changes were made."));
-    session.end(kRefused);
-    return false;
+    return isConfirmed(session, preview.title);
 }
 
 /// Ctrl-C releases the lease and explains the consequences.

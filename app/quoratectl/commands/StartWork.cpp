@@ -167,7 +167,7 @@ bool isPlanConfirmed(Session& session, const WorkDriver& driver)
     // Scripts may use `run rollback`, `task run` and `recover` as previews, also on a terminal.
     if (isTerminal() && !session.arguments().json() && !session.arguments().command().contains(u' ')
         && session.arguments().command() != u"recover") {
-        return isTypedYes(session, Text::tr("Start this run on %1").arg(plan.cluster.name));
+        return isConfirmed(session, Text::tr("Start this run on %1").arg(plan.cluster.name));
     }
     session.endWith(
         usage(Text::tr("Nothing was changed"), Text::tr("To start this run, add --yes")));

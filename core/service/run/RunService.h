@@ -91,7 +91,7 @@ public:
     /// Stops coordinating at once; a job that is running goes on. Resolves when the hosts show that
     /// a colleague can take over. Resume takes the run back.
     [[nodiscard]] virtual Async<bool> handOver(const RunId& /*id*/) { return ready<bool>(false); }
-    /// Continues colleagues' runs (run/TakeOvers.h). Null where there can be none.
+    /// Continues colleagues' runs (takeover/TakeOvers.h). Null where there can be none.
     [[nodiscard]] virtual TakeOvers* takeOvers() { return nullptr; }
     /// Records that the operator restored an ended run's open obligations by hand; its view then
     /// shows them as closed. Errors: Precondition "not-ended", "nothing-open"; NotFound
