@@ -167,7 +167,7 @@ bool pausesForLaterProblems(Flow& flow)
     for (const procedure::CheckResult& problem : later) {
         found.add({problem.id, problem.text});
     }
-    flow.pause(QStringLiteral("checks-failed"), found.text);
+    flow.pause(PauseReason::ChecksFailed, found.text);
     flow.offerOverrides(later);
     return true;
 }

@@ -61,7 +61,12 @@ public:
     }
     testing::AssertionResult ends()
     {
-        test::waitUntil([this] { return !screen().isNull() && hasEnded(); }, Seconds(30));
+        test::waitUntil(
+            [this] {
+                screen(); // or the program would block on a full terminal
+                return hasEnded();
+            },
+            Seconds(30));
         return testing::AssertionResult(hasEnded()) << m_screen.toStdString();
     }
     [[nodiscard]] bool hasLeftEchoOff() const
@@ -289,7 +294,7 @@ TEST_P(CtlSignal, endsTheWaitForASignInBeforeAnyWorkAndRestoresTheEcho)
 
 TEST_P(CtlSignal, endsTheWaitForAConfirmation)
 {
-    InTerminal program(upgrade());
+    InTerminal program(wordsOf("patch --procedure demo-guided --nodes a --accept manual-steps"));
     ASSERT_TRUE(program.shows("Type yes"));
     program.leave(GetParam());
     EXPECT_TRUE(program.ends());

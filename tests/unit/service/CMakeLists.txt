@@ -4,6 +4,7 @@ quorate_test(NAME service_unit IN service_tests LABEL unit TIMEOUT 1200
     ../procedure/Samples.cpp
     ../run/RunPlans.cpp
     AdmissionTest.cpp
+    AlertOfWorkTest.cpp
     AlertsTest.cpp
     AttentionTest.cpp
     CertificateNeedsTest.cpp

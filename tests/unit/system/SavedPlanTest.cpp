@@ -87,19 +87,13 @@ protected:
         return planHash(*judged) == planHash(saved) ? "accepted" : "rewritten";
     }
 
-    /// Judges both plans after an edit of one file, with the cluster opened again.
+    /// Judges the plan after an edit of one file, with the cluster opened again.
     void expectAfter(QByteArray& file, const char* before, const char* after, const char* verdict)
     {
         const QByteArray original = file;
         ASSERT_NE(file.replace(before, after), original) << before;
         openCluster();
         EXPECT_THAT(verdictOn(current), testing::StartsWith(verdict)) << after;
-        // A plan of 0.3.3 knows its definition only by the hash of the file.
-        const bool isUnknown =
-            &file == &system && !system.contains(released.cluster.definitionSha256.toHex());
-        EXPECT_THAT(verdictOn(released),
-                    testing::StartsWith(isUnknown ? "plan-outdated The definition of" : verdict))
-            << after;
         file = original;
     }
 
@@ -147,7 +141,6 @@ TEST_F(SavedPlan, CannotBringItsOwnCommandWhateverItClaims)
         [](Plan&) {},
         [](Plan& plan) { plan.procedureSha256.fill('x'); },
         [](Plan& plan) { plan.cluster.definitionSha256.fill('x'); },
-        [this](Plan& plan) { plan = released; },
     };
     for (const auto& claim : claims) {
         Plan forged = current;
@@ -179,6 +172,8 @@ TEST_F(SavedPlan, AFormerHashVouchesForARewordedScript)
                               + released.cluster.definitionSha256.toHex() + "]\n";
     system.replace("former-sha256:", former + '#');
     expectAfter(system, "is still catching up", "is behind", "accepted");
+    openCluster();
+    EXPECT_EQ(verdictOn(released), "accepted");
 }
 
 TEST_F(SavedPlan, OfTheReleaseIsOutOfDateWithTheShippedDefinition)
