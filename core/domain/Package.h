@@ -54,7 +54,6 @@ struct Package {
     QByteArray sha256{};    ///< 32 bytes, of the whole file
     QString signedBy{};     ///< subject of the signer's certificate
     QByteArray signature{}; ///< the detached CMS, DER; staged with the file
-    TimePoint verifiedAt{};
     /// Empty for a package in our own format. Otherwise `path` is the first file, `sizeBytes` their
     /// sum, `manifest.version` what the running process will report, and `signedBy` says how they
     /// were verified. With several files, `sha256` is that of their `sha256sum` listing.

@@ -196,7 +196,6 @@ Result<Package> inspectDevice(QIODevice& device, const Inputs& inputs, const Pro
     package.sha256 = pass.sha256();
     package.signedBy = signature->signer();
     package.signature = inputs.signature;
-    package.verifiedAt = inputs.now;
     return package;
 }
 

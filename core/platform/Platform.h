@@ -137,9 +137,8 @@ public:
     [[nodiscard]] virtual Async<ProbeOutcome> probe(ActTarget target, Act act, IdempotencyKey key,
                                                     std::optional<Observation> before,
                                                     std::stop_token stop) = 0;
-    /// Uploads the package to all `nodes` in parallel, reading the file once and resuming earlier
-    /// attempts. Succeeds when every node has verified it. Otherwise returns the first error, after
-    /// all uploads have ended.
+    /// Uploads the package to all `nodes` in parallel, resuming earlier attempts. Succeeds when
+    /// every node has verified it. Otherwise returns the first error, after all uploads have ended.
     [[nodiscard]] virtual Async<std::vector<StagedPackage>> stage(Package package,
                                                                   std::vector<NodeId> nodes,
                                                                   StagingListener listener,

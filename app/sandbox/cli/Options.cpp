@@ -35,7 +35,7 @@ Result<Options> Options::parse(const QStringList& arguments,
         parser.addOption(QCommandLineOption(withoutDashes(name)));
     }
     if (!parser.parse(QStringList{QStringLiteral("quorate-sandbox")} + arguments)) {
-        return usage(parser.errorText());
+        return usage(parser.errorText().chopped(1)); // without its full stop
     }
     Options options;
     options.m_words = parser.positionalArguments();

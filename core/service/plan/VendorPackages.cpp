@@ -39,8 +39,7 @@ public:
         Package made{.path = files.front().file.path,
                      .manifest = {.name = m_definition->id,
                                   .system = SystemKind{m_definition->id},
-                                  .version = *version},
-                     .verifiedAt = m_context.clock->now()};
+                                  .version = *version}};
         QStringList methods;
         for (const package::CheckedFile& each : files) {
             const auto method = methodOf(each);

@@ -85,7 +85,6 @@ TEST_F(PackageInspection, GoodPackageIsRead)
     EXPECT_EQ(read->sha256, QCryptographicHash::hash(m_file, QCryptographicHash::Sha256));
     EXPECT_EQ(read->signedBy, key("CN=Practice publisher"));
     EXPECT_EQ(read->signature, m_signature);
-    EXPECT_EQ(read->verifiedAt, kNow);
     EXPECT_EQ(read->id().value, key("mss-appliance-14.2.0"));
 }
 

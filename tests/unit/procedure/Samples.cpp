@@ -130,7 +130,6 @@ Package samplePackage(SystemKind system, const Version& from, const Version& ver
     package.sizeBytes = kPackageBytes;
     package.sha256 = QByteArray(32, '\x5a');
     package.signedBy = QStringLiteral("CN=Practice publisher");
-    package.verifiedAt = kNow;
     return package;
 }
 
