@@ -157,10 +157,13 @@ void putSheet(Pages& pages, const Cover& cover, const Sheet& sheet, const TableC
     if (columns.empty()) {
         return;
     }
-    Table table{.count = sheet.count, .row = [&](std::size_t at) {
-                    return TableRow{textsOf(sheet, at, columns, zone),
-                                    {.size = kCellFont.size, .colour = inkOf(sheet, at)}};
-                }};
+    Table table{.count = sheet.count,
+                .row =
+                    [&](std::size_t at) {
+                        return TableRow{textsOf(sheet, at, columns, zone),
+                                        {.size = kCellFont.size, .colour = inkOf(sheet, at)}};
+                    },
+                .isCompact = true};
     for (std::size_t at = 0; at < columns.size(); ++at) {
         // Text after a number is right-aligned too, or the two would run together.
         if (columns[at].isNumeric

@@ -22,6 +22,8 @@ constexpr double kPadding = 3;       ///< above and below a row
 constexpr double kKeptTogether = 70; ///< a taller row may be split between pages
 constexpr double kWidestShare = 1.7;
 constexpr qsizetype kTitleLinesMax = 3;
+constexpr qsizetype kCompactLinesMax = 3;
+constexpr double kCompactPadding = 1.3;
 constexpr std::size_t kRowsMeasured = 1000;
 
 constexpr PdfFont bold(PdfFont font)
@@ -40,6 +42,7 @@ struct Cell {
 /// Cells side by side. The last one's font sets the line height.
 struct Band {
     std::vector<Cell> cells{};
+    double padding = kPadding;
 
     [[nodiscard]] double lineHeight() const { return cells.back().font.size * pdf::kLeading; }
     [[nodiscard]] qsizetype lineCount() const
@@ -47,10 +50,7 @@ struct Band {
         return std::ranges::max(cells, {}, [](const Cell& cell) { return cell.lines.size(); })
             .lines.size();
     }
-    [[nodiscard]] double height() const
-    {
-        return double(lineCount()) * lineHeight() + 2 * kPadding;
-    }
+    [[nodiscard]] double height() const { return double(lineCount()) * lineHeight() + 2 * padding; }
 };
 
 class Typesetter {
@@ -149,12 +149,15 @@ public:
     {
         const std::vector<double> widths = widthsOf(table);
         const auto bandOf = [&](const QStringList& texts, PdfFont font) {
-            Band band;
+            Band band{.padding = table.isCompact ? kCompactPadding : kPadding};
             double left = kPadding;
             for (const double width : widths) {
                 const qsizetype at = std::ssize(band.cells);
-                Cell& added =
-                    band.cells.emplace_back(cell(texts.value(at), left, left + width, font));
+                Cell& added = band.cells.emplace_back(
+                    table.isCompact
+                        ? Cell{left, font,
+                               m_pages.wrap(texts.value(at), width, font, kCompactLinesMax)}
+                        : cell(texts.value(at), left, left + width, font));
                 if (table.rightAligned.contains(at)) {
                     added.x += width;
                     added.alignment = Qt::AlignRight;
@@ -269,7 +272,7 @@ private:
     void draw(const Band& band)
     {
         m_pages.makeRoom(std::min(band.height(), kKeptTogether));
-        m_pages.advance(kPadding);
+        m_pages.advance(band.padding);
         for (qsizetype line = 0, count = band.lineCount(); line < count; ++line) {
             m_pages.makeRoom(band.lineHeight());
             for (const Cell& each : band.cells) {
@@ -278,7 +281,7 @@ private:
             }
             m_pages.advance(band.lineHeight());
         }
-        m_pages.advance(kPadding);
+        m_pages.advance(band.padding);
     }
 
     /// Moves the ends of the longest values to the next page, until the rest fits on this one.

@@ -20,6 +20,8 @@ struct Table {
     std::size_t count = 0;
     std::function<TableRow(std::size_t)> row{};
     std::set<qsizetype> rightAligned{}; ///< columns
+    /// For long lists: the rows are closer, and a cell is one paragraph of at most three lines.
+    bool isCompact = false;
 };
 
 /// Fills the width of the page, and repeats the heads on each page.

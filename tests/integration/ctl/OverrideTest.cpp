@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // An override covers the findings that the operator saw.
+#include "core/base/Clock.h"
 #include "tests/integration/ctl/HostsCtl.h"
 
-#include <QDateTime>
 #include <QTimer>
 
 namespace quorate::ctltest {
@@ -81,8 +81,7 @@ TEST_F(CtlOverride, DoesNotCoverALaterAlarmEvenAfterAResume)
 TEST_F(CtlOverride, OfAScheduledRunCoversWhatWasSeenWhenItWasScheduled)
 {
     hosts.write("alarms", "tls");
-    const QByteArray due =
-        QDateTime::currentDateTimeUtc().addSecs(20).toString(Qt::ISODate).toUtf8();
+    const QByteArray due = toIso(SystemClock().now() + Seconds(20)).toUtf8();
     call("plan --procedure demo-restart --param stabilisation=1s -o ~/later.yaml --earliest-start "
              + due,
          0);

@@ -32,8 +32,7 @@ protected:
     {
         hosts.write("home/systems/demo/system.yaml", kUploadingSystem);
         hosts.write("local/ca.pem", authority.certificate().toPem());
-        writePair("old", former);
-        writePair("new", next);
+        writeNext();
         for (std::size_t at = 0; at < servers.size(); ++at) {
             servers.at(at).onRequest(
                 [this, at](const test::FakeRequest& request, QSslSocket* socket) {
@@ -44,10 +43,10 @@ protected:
                 });
         }
     }
-    void writePair(const QByteArray& folder, const test::Identity& pair) const
+    void writeNext() const
     {
-        hosts.write("local/" + folder + "/certificate.pem", pair.certificate.toPem());
-        hosts.write("local/" + folder + "/key.pem", test::pkcs8Pem(pair.key));
+        hosts.write("local/new/certificate.pem", next.certificate.toPem());
+        hosts.write("local/new/key.pem", test::pkcs8Pem(next.key));
     }
     /// The restart begins only after the response.
     void restart(std::size_t at)
@@ -89,8 +88,11 @@ protected:
 
 TEST_F(CtlUploadedCertificate, TheNextNodeWaitsUntilTheLastOneServesEvenWithAnotherIssuer)
 {
-    next = test::TestAuthority(u"Other CA"_s).issue(names);
-    writePair("new", next);
+    const test::TestAuthority other(u"Other CA"_s);
+    next = other.issue(names);
+    writeNext();
+    hosts.write("local/new/certificate.pem",
+                next.certificate.toPem() + other.certificate().toPem());
     connectTo(2);
     const std::string said = replace(0);
     EXPECT_EQ(events.join(u' '), u"sent-0 back-0 sent-1 back-1"_s);

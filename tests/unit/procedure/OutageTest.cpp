@@ -385,6 +385,7 @@ TEST(Rewording, OfADefinitionKeepsPlansValid)
     procedure::Procedure now = outageProcedure().value();
     procedure::Plan saved = appPlan(now).value();
     saved.cluster.definitionSha256.fill('o');
+    saved.definitionDigest = QByteArray(32, 'o');
     EXPECT_TRUE(isRefusedWith(judgedApp(saved, now), "plan-outdated"));
     now.formerDefinitionSha256 = {saved.cluster.definitionSha256};
     EXPECT_TRUE(isRefusedWith(judgedApp(saved, now), "accepted"));
