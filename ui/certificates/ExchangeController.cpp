@@ -5,6 +5,8 @@
 #include "core/service/certificate/CertificateService.h"
 #include "core/service/certificate/HostExchange.h"
 #include "core/service/certificate/ImportParts.h"
+#include "core/service/certificate/NodeExchange.h"
+#include "core/service/cluster/ClusterRegistry.h"
 #include "ui/certificates/Intake.h"
 #include "ui/cluster/CheckFindings.h"
 
@@ -106,7 +108,7 @@ service::ExchangeWish ExchangeController::wish() const
             .candidate = std::make_shared<const certificate::Bundle>(merged(m_inputs)),
             .isRollback = m_isRollback,
             .allowed = m_allowed,
-            .restarts = {.isOutageAccepted = true}}; // the verdict above the button warns of it
+            .restarts = {.isOutageAccepted = cutsUsersOff()}}; // the dialog then demands the name
 }
 
 void ExchangeController::clear()
@@ -249,6 +251,17 @@ bool ExchangeController::canGoBack() const
         return false; // the user keeps the previous pair
     }
     return m_phase == Phase::Ended && !(m_progress && m_progress->isRestore);
+}
+
+bool ExchangeController::cutsUsersOff() const
+{
+    if (m_preview && m_preview->onHosts) {
+        return m_preview->onHosts->plan && m_preview->onHosts->plan->cutsUsersOff;
+    }
+    const service::ClusterService* cluster = m_context.clusters.service(m_cluster);
+    return cluster != nullptr && std::ranges::any_of(m_pairs, [&](const auto& pair) {
+               return pair.id == m_pair && service::causesOutage(*cluster->status(), pair);
+           });
 }
 
 bool ExchangeController::canApply() const

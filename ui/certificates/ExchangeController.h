@@ -63,6 +63,7 @@ public:
     [[nodiscard]] const RunId& run() const { return m_run; } ///< empty unless it is on hosts
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
     [[nodiscard]] bool hasFailed() const { return m_hasFailed; } ///< `error` is that of `apply`
+    [[nodiscard]] bool cutsUsersOff() const;
     [[nodiscard]] bool canApply() const;
     /// Whether what has just been installed can be rolled back.
     [[nodiscard]] bool canGoBack() const;

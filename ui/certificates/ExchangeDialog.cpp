@@ -296,11 +296,10 @@ void ExchangeDialog::showChecks()
 QString ExchangeDialog::nameToType() const
 {
     const ClusterIdentity identity = identityIn(m_context, m_work.cluster());
-    const auto onHosts = m_work.preview() ? m_work.preview()->onHosts : nullptr;
-    const bool isRisky = !service::whyNamed(service::Channel::Window, identity.environment,
-                                            {procedure::WorkKind::ReplaceCertificates},
-                                            onHosts && onHosts->plan && onHosts->plan->cutsUsersOff)
-                              .isEmpty();
+    const bool isRisky =
+        !service::whyNamed(service::Channel::Window, identity.environment,
+                           {procedure::WorkKind::ReplaceCertificates}, m_work.cutsUsersOff())
+             .isEmpty();
     return isRisky && m_work.canApply() && !m_work.isByHand() ? identity.name : QString();
 }
 

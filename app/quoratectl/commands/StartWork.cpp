@@ -29,10 +29,12 @@ using service::WorkDriver;
 
 /// A failed warning check is only printed, because scripts must keep working.
 void sayAdmitted(const service::Admission& admission, const QStringList& known,
-                 const std::vector<procedure::CheckSpec>& repeatedLater)
+                 const std::vector<procedure::CheckSpec>& repeatedLater, bool wasPlanShown)
 {
     for (const service::Consent& consent : admission.consents) {
-        if (consent.kind == service::Consent::Kind::Check && !known.contains(consent.id)) {
+        const bool isNews = consent.kind == service::Consent::Kind::Check
+                            || (consent.kind == service::Consent::Kind::Warning && !wasPlanShown);
+        if (isNews && !known.contains(consent.id)) {
             printError(Text::tr("Warning %1: %2").arg(consent.id, consent.text));
             if (std::ranges::count(repeatedLater, consent.id, &procedure::CheckSpec::id) > 0) {
                 printError(Text::tr("The run will stop at this warning. Fix its cause before the "
@@ -61,8 +63,9 @@ void printFindingsOfPlan(const std::vector<procedure::CheckResult>& checks)
 void answerAndProceed(Session& session, service::ClusterService& cluster, WorkDriver& driver)
 {
     const procedure::Plan& plan = *driver.plan();
-    if (std::ranges::count(plan.warnings, service::kUnclassified, &procedure::PlanWarning::id)
-        > 0) {
+    if (!session.arguments().has("--plan") // that exits with 0 if its steps succeed
+        && std::ranges::count(plan.warnings, service::kUnclassified, &procedure::PlanWarning::id)
+               > 0) {
         session.noteDoubt();
     }
     driver.answers() = answersOf(session, cluster, plan);
@@ -195,8 +198,9 @@ service::Answers answersOf(Session& session, service::ClusterService& cluster,
     const auto later = session.now() < plan.window.earliestStart
                            ? plan.checks
                            : std::vector<procedure::CheckSpec>();
-    answers.onAdmitted = [known, later](const service::Admission& admission) {
-        sayAdmitted(admission, known, later);
+    answers.onAdmitted = [known, later,
+                          wasPlanShown = !plan.steps.empty()](const service::Admission& admission) {
+        sayAdmitted(admission, known, later, wasPlanShown);
     };
     return answers;
 }

@@ -17,6 +17,8 @@ namespace {
 using procedure::Work;
 using procedure::WorkKind;
 
+constexpr QLatin1String kNewSeries(":series/");
+
 QString commandOfWork(WorkKind kind)
 {
     if (kind == WorkKind::Patch) {
@@ -50,7 +52,8 @@ QString withNodeNames(const QString& id, const std::vector<NodeId>& nodes)
 /// A further component's bare number may be a new major version, which `latest` never reaches.
 QString seriesAskedFor(const Work& work)
 {
-    return !work.component.isEmpty() && work.to.toInt() > 0 ? QString(u':' + work.to) : QString();
+    return !work.component.isEmpty() && work.to.toInt() > 0 ? QString(kNewSeries + work.to)
+                                                            : QString();
 }
 
 bool isKnownToBePatched(const NodeId& node, const UpdateSurvey& updates, TimePoint now)
@@ -92,9 +95,13 @@ QStringList needsEndedBy(const ClusterId& cluster, const Work& work)
     if (work.kind == WorkKind::Upgrade) {
         subjects.append(subjectOfWork({WorkKind::Rehearse, work.component}));
     }
-    const QString series = work.to.section(u'.', 0, 0);
-    for (const QString& subject : series.toInt() > 0 ? subjects : QStringList()) {
-        subjects.append(subject + u':' + series);
+    for (const QString& subject : work.component.isEmpty() ? QStringList() : subjects) {
+        // Once it has reached a new major version, which other one was asked for does not matter.
+        subjects.append(work.isMajor ? QString(subject + kNewSeries.chopped(1))
+                                     : QString(subject + kNewSeries + work.to.section(u'.', 0, 0)));
+    }
+    if (work.isMajor && work.kind != WorkKind::Rehearse) { // no earlier upgrade waits any more
+        subjects.append(subjectOfWork({WorkKind::Finish}));
     }
     if (work.kind == WorkKind::Upgrade || work.kind == WorkKind::Finish) {
         subjects.append(commandOfWork(work.kind)); // as 0.6 stored it, without a component
@@ -135,19 +142,11 @@ std::optional<Work> workDoneBy(const run::RunView& run, const ClusterStatus& sta
 
 bool isMistakeInRequest(const Error& error)
 {
-    static const QByteArrayList codes{"bad-address",
-                                      "bad-parameter",
-                                      "component-unknown",
-                                      "no-cluster-file",
-                                      "node-unknown",
-                                      "nodes-not-choosable",
-                                      "parameter-unknown",
-                                      "procedure-unknown",
-                                      "several-clusters",
-                                      "several-nodes",
-                                      "usage",
-                                      kNameNeeded.data(),
-                                      kProcedureNeeded.data()};
+    static const QByteArrayList codes{
+        "bad-address",       "bad-parameter",        "component-unknown", "no-cluster-file",
+        "node-unknown",      "nodes-not-choosable",  "nothing-kept",      "parameter-unknown",
+        "procedure-unknown", "several-clusters",     "several-nodes",     "usage",
+        kNameNeeded.data(),  kProcedureNeeded.data()};
     return codes.contains(error.code.toLatin1());
 }
 

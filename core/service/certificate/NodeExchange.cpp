@@ -132,6 +132,11 @@ Change changeOnNodes(ClusterService& cluster, const ExchangeOrder& order)
 
 } // namespace
 
+bool causesOutage(const ClusterStatus& status, const platform::CertificatePair& pair)
+{
+    return !pair.nodes.empty() && restartIsOutage(status);
+}
+
 TextList restartWarnings(const ClusterStatus& status, const platform::CertificatePair& pair)
 {
     if (pair.nodes.empty()) {
@@ -141,7 +146,7 @@ TextList restartWarnings(const ClusterStatus& status, const platform::Certificat
         return {Text::tr("The cluster is down, so all nodes get the certificate at once, and may "
                          "restart")};
     }
-    if (restartIsOutage(status)) {
+    if (causesOutage(status, pair)) {
         return {restartOutageText()};
     }
     return {Text::tr("Each node may restart its services, which interrupts its clients. If the "

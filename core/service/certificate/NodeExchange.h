@@ -21,6 +21,9 @@ struct ExchangeOrder {
 [[nodiscard]] TextList restartWarnings(const ClusterStatus& status,
                                        const platform::CertificatePair& pair);
 
+/// Whether no node serves while this pair is replaced.
+[[nodiscard]] bool causesOutage(const ClusterStatus& status, const platform::CertificatePair& pair);
+
 /// Precondition error "gate-refused" if the first node may not restart, even with an accepted
 /// outage.
 [[nodiscard]] std::optional<Error> restartRefusal(ClusterService& cluster,

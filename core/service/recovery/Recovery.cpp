@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/recovery/Recovery.h"
 
+#include "core/procedure/plan/Methods.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/recovery/BackupFiles.h"
 #include "core/service/work/WorkDriver.h"
@@ -273,21 +274,21 @@ Result<RecoveryPreview> Recovery::preview(const RecoveryRequest& request, TimePo
                     Text::tr("No responding node is stopped and still has its data"),
                     Text::tr("See the cluster's status for what else you can do"));
     }
-    RecoveryPreview shown{.title = titleWithOverrides(procedure->title, request.answers.overrides),
-                          .consequence = Text::sentences({placeOfRecovery(*status, nodes),
-                                                          procedure->userImpact, procedure->undo}),
-                          .whyNamed =
-                              whyNamed(request.answers.channel, status->identity.environment,
-                                       procedure->work, procedure->cutsUsersOff)};
+    const Text impact = withParameters(procedure->userImpact, *procedure, request.parameters);
+    const Text undo = withParameters(procedure->undo, *procedure, request.parameters);
+    RecoveryPreview shown{
+        .title = titleWithOverrides(procedure->title, request.answers.overrides),
+        .consequence = Text::sentences({placeOfRecovery(*status, nodes), impact, undo}),
+        .whyNamed = whyNamed(request.answers.channel, status->identity.environment, procedure->work,
+                             procedure->cutsUsersOff)};
     if (const auto& backup = request.backup) {
         const auto fits = judgeBackup(*backup, *status, hasBeenRestored(runs, status->identity.id));
         if (!fits) {
             return fail(fits.error());
         }
         shown.risks = restoreRisks(*backup, request.allBackups, *status, now);
-        shown.consequence =
-            Text::sentences({newerBackupNote(*backup, request.allBackups), procedure->userImpact,
-                             restoreNotice(*procedure, *backup), procedure->undo});
+        shown.consequence = Text::sentences({newerBackupNote(*backup, request.allBackups), impact,
+                                             restoreNotice(*procedure, *backup), undo});
     }
     if (takesParameter(*procedure, kHostsOff)) {
         const auto missing = unaccountedHosts(*status->snapshot, request.hostsOff);

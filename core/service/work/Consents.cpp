@@ -38,11 +38,16 @@ const std::vector<Cover>& covers()
              return plan.purpose == Purpose::Recovery && now.isDown;
          },
          {"users-cut-off", "outage"}},
-        // No timer starts these, so an operator is present.
+        // No timer starts these, so an operator is present, and is told of them.
         {Channel::Script,
          [](const auto& plan, const auto&, const auto&) {
-             return plan.purpose == Purpose::Recovery || plan.purpose == Purpose::Restore
-                    || workOf(plan).kind == WorkKind::ReplaceCertificates;
+             return plan.purpose == Purpose::Recovery || plan.purpose == Purpose::Restore;
+         },
+         {"manual-steps", "no-lease"}},
+        // The confirmation before the old CA is dropped is part of what was asked for.
+        {Channel::Script,
+         [](const auto& plan, const auto&, const auto&) {
+             return workOf(plan).kind == WorkKind::ReplaceCertificates;
          },
          {"manual-steps"}},
         // These describe the cluster, which is the same on the way there and back.

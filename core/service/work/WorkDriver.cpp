@@ -170,6 +170,7 @@ void WorkDriver::takePlan(const procedure::Plan& plan)
         return;
     }
     m_plan = plan;
+    m_work.isMajor = workOf(plan).isMajor;
     m_admission = admissionOf(plan);
     if (!m_order.checksFirst) {
         ask();

@@ -78,7 +78,7 @@ poll:
                else "alarm:" + ($name | ascii_downcase | [scan("[a-z0-9]+")] | join("-")) end),
           critical: ((.severity | IN("critical", "alert", "emergency")) and (.state == "unknown" or $of_client or $needs_reboot | not)),
           text: ("The alarm \"\($name)\" is \(if .state == "unknown" then "in an unknown state" else "on" end) (\(.severity), from \(.source))."
-            + if $needs_reboot then " Reboot that node to renew the certificate." else "" end)}] as $alarms
+            + if $needs_reboot then " On older releases, a reboot of that node renews the certificate." else "" end)}] as $alarms
     | {ready: ($reason == null), reason: $reason,
        serving: (if $reason then null else all($stopped[]; test("^(web|nae|kmip)") | not) end),
        servingReason: "Not started: \($stopped | join(", "))",

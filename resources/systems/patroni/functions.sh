@@ -385,9 +385,10 @@ patroni_check_restored_paths() {
   saved=$(secured_folder "$target_version")/configuration$(readlink -m -- "$config_file")
   [ -n "$config_file" ] && [ -e "$saved" ] && patroni_read || not_applicable
   major=$(cat "$data/PG_VERSION") config_file=$saved
-  patroni_read && [ "$(cat "$data/PG_VERSION")" = "$major" ] ||
+  patroni_read || [ -n "$data" ] || not_verified "The saved configuration names no data folder."
+  [ "$(cat "$data/PG_VERSION" 2>/dev/null)" = "$major" ] ||
     die "The rollback would restore the data folder \"$data\", which has no data of PostgreSQL $major."
-  [ -z "$bin" ] || "$bin/postgres" -V 2>/dev/null | grep -q ") ${major}[^0-9]" ||
+  [ -z "$bin" ] || [ "$owner" = 0 ] || postgres_run postgres -V 2>/dev/null | grep -q ") ${major}[^0-9]" ||
     die "The rollback would restore the programs in $bin, which are not those of PostgreSQL $major."
 }
 

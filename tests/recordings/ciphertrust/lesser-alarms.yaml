@@ -11,5 +11,5 @@ poll:
     problems: []
     warnings:
       - The alarm "Client policy failed" is on (critical, from app-server-17).
-      - The alarm "Cluster Node Certificate Expiration" is on (critical, from host-1). Reboot that node to renew the certificate.
+      - The alarm "Cluster Node Certificate Expiration" is on (critical, from host-1). On older releases, a reboot of that node renews the certificate.
       - The alarm "HSM Offline" is in an unknown state (critical, from host-1).

@@ -7,7 +7,6 @@
 #include "core/service/certificate/HostExchange.h"
 #include "core/service/plan/SavedPlan.h"
 #include "core/service/recovery/Recovery.h"
-#include "core/system/HostChecks.h"
 #include "tests/sim/SimRuns.h"
 #include "tests/support/Environment.h"
 #include "ui/upgrade/wizard/UpgradeController.h"
@@ -64,7 +63,7 @@ protected:
         upgrades.nextChecks = runs.startChecks = {{.id = kLossCheck,
                                                    .severity = Severity::Warning,
                                                    .outcome = procedure::CheckOutcome::Failed,
-                                                   .code = systems::kNeedsAcceptance}};
+                                                   .code = procedure::kNeedsAcceptance}};
     }
 
     /// Gives what each refusal asks for, until there is none about a consent.

@@ -59,6 +59,10 @@ TEST_F(UndoneWork, IsResolvedOnlyByTheSameWork)
     EXPECT_TRUE(resolves(major, major));
     EXPECT_TRUE(resolves(rehearsal, major));
     EXPECT_TRUE(resolves(patroni, asked(WorkKind::Upgrade, "", "4.0.7")));
+    EXPECT_TRUE(
+        resolves(asked(WorkKind::Upgrade, "postgresql", "71"), shipped("major-upgrade").work));
+    EXPECT_TRUE(resolves(shipped("major-finish").work, shipped("major-rollback").work));
+    EXPECT_FALSE(resolves(shipped("major-finish").work, minor));
     const RunViewPtr inWindow = runs.view(addRun("update-postgresql"));
     EXPECT_TRUE(resolves(minor, workDoneBy(*inWindow, *cluster.status(), {}).value()));
 }
