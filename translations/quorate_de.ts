@@ -291,36 +291,12 @@
         <translation>stoppen</translation>
     </message>
     <message>
-        <source>refresh</source>
-        <translation>aktualisieren</translation>
-    </message>
-    <message>
         <source>search</source>
         <translation>suchen</translation>
     </message>
     <message>
-        <source>filter</source>
-        <translation>filtern</translation>
-    </message>
-    <message>
         <source>copy</source>
         <translation>kopieren</translation>
-    </message>
-    <message>
-        <source>save</source>
-        <translation>speichern</translation>
-    </message>
-    <message>
-        <source>open</source>
-        <translation>öffnen</translation>
-    </message>
-    <message>
-        <source>upload</source>
-        <translation>hochladen</translation>
-    </message>
-    <message>
-        <source>download</source>
-        <translation>herunterladen</translation>
     </message>
     <message>
         <source>locked</source>
@@ -1454,6 +1430,10 @@
     <message>
         <source>Only to undo</source>
         <translation>Nur zum Rückgängigmachen</translation>
+    </message>
+    <message>
+        <source>in maintenance</source>
+        <translation>in Wartung</translation>
     </message>
 </context>
 <context>
@@ -2843,46 +2823,6 @@
         <translation>Setzen Sie die niedrigere Version an den Anfang</translation>
     </message>
     <message>
-        <source>%1 is not allowed here</source>
-        <translation>%1 ist hier nicht erlaubt</translation>
-    </message>
-    <message>
-        <source>Replace it with an ordinary space</source>
-        <translation>Ersetzen Sie es durch ein normales Leerzeichen</translation>
-    </message>
-    <message>
-        <source>a Markdown code fence is not part of the file</source>
-        <translation>eine Markdown-Codemarkierung gehört nicht in die Datei</translation>
-    </message>
-    <message>
-        <source>Remove the lines with backticks</source>
-        <translation>Entfernen Sie die Zeilen mit Backticks</translation>
-    </message>
-    <message>
-        <source>JSON does not allow comments</source>
-        <translation>JSON erlaubt keine Kommentare</translation>
-    </message>
-    <message>
-        <source>Remove the comment</source>
-        <translation>Entfernen Sie den Kommentar</translation>
-    </message>
-    <message>
-        <source>JSON allows only straight double quotation marks</source>
-        <translation>JSON erlaubt nur gerade doppelte Anführungszeichen</translation>
-    </message>
-    <message>
-        <source>Replace it with &quot;</source>
-        <translation>Ersetzen Sie es durch &quot;</translation>
-    </message>
-    <message>
-        <source>JSON does not allow a trailing comma</source>
-        <translation>JSON erlaubt kein abschließendes Komma</translation>
-    </message>
-    <message>
-        <source>Remove the comma</source>
-        <translation>Entfernen Sie das Komma</translation>
-    </message>
-    <message>
         <source>a no-break space</source>
         <translation>ein geschütztes Leerzeichen</translation>
     </message>
@@ -3120,14 +3060,6 @@
         <translation>
             <numerusform>%n Datumsangabe hat keine Uhrzeit, daher wurde Mitternacht angenommen</numerusform>
             <numerusform>%n Datumsangaben haben keine Uhrzeit, daher wurde Mitternacht angenommen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n names are not valid UTF-8 and were read as Windows-1252</source>
-        <comment>%n name is not valid UTF-8 and was read as Windows-1252</comment>
-        <translation>
-            <numerusform>%n Name ist kein gültiges UTF-8 und wurde als Windows-1252 gelesen</numerusform>
-            <numerusform>%n Namen sind kein gültiges UTF-8 und wurden als Windows-1252 gelesen</numerusform>
         </translation>
     </message>
     <message>
@@ -3559,14 +3491,6 @@
         <translation>Erneuern Sie die Kette auf dem Knoten</translation>
     </message>
     <message>
-        <source>The upload could not be started</source>
-        <translation>Der Upload konnte nicht gestartet werden</translation>
-    </message>
-    <message>
-        <source>The upload location points to a different server</source>
-        <translation>Die Upload-Adresse verweist auf einen anderen Server</translation>
-    </message>
-    <message>
         <source>The package file can no longer be read completely</source>
         <translation>Die Paketdatei kann nicht mehr vollständig gelesen werden</translation>
     </message>
@@ -3581,18 +3505,6 @@
     <message>
         <source>The server accepted only part of the data</source>
         <translation>Der Server hat nur einen Teil der Daten angenommen</translation>
-    </message>
-    <message>
-        <source>The server did not finish verifying the file within %1</source>
-        <translation>Der Server hat die Prüfung der Datei nicht innerhalb von %1 abgeschlossen</translation>
-    </message>
-    <message>
-        <source>The upload made no progress for %1</source>
-        <translation>Der Upload hat %1 lang keinen Fortschritt gemacht</translation>
-    </message>
-    <message>
-        <source>Try again. The upload will resume where it stopped</source>
-        <translation>Versuchen Sie es erneut. Der Upload wird an derselben Stelle fortgesetzt</translation>
     </message>
     <message>
         <source>The host name %1 cannot be resolved</source>
@@ -6928,10 +6840,6 @@
         <translation>die Datei hat mehr als ein Dokument</translation>
     </message>
     <message>
-        <source>remove the Markdown code fence</source>
-        <translation>entfernen Sie die Markdown-Codemarkierung</translation>
-    </message>
-    <message>
         <source>a tab</source>
         <translation>ein Tabulator</translation>
     </message>
@@ -9683,10 +9591,6 @@
         <translation>Der Eintrag wurde nicht gefunden</translation>
     </message>
     <message>
-        <source>no program is specified</source>
-        <translation>es ist kein Programm angegeben</translation>
-    </message>
-    <message>
         <source>it timed out after %1</source>
         <translation>das Zeitlimit von %1 wurde überschritten</translation>
     </message>
@@ -10151,14 +10055,6 @@
         <translation>Heben Sie zuerst den Schreibschutz auf</translation>
     </message>
     <message>
-        <source>A run is in progress on this cluster</source>
-        <translation>Auf diesem Cluster ist ein Lauf aktiv</translation>
-    </message>
-    <message>
-        <source>Wait for it to finish, or cancel it</source>
-        <translation>Warten Sie, bis er beendet ist, oder brechen Sie ihn ab</translation>
-    </message>
-    <message>
         <source>No changes were made</source>
         <translation>Es wurden keine Änderungen vorgenommen</translation>
     </message>
@@ -10569,10 +10465,6 @@
     <message>
         <source>Check the name in the list of nodes</source>
         <translation>Prüfen Sie den Namen in der Knotenliste</translation>
-    </message>
-    <message>
-        <source>A run on this cluster has not finished</source>
-        <translation>Ein Lauf auf diesem Cluster ist noch nicht beendet</translation>
     </message>
     <message>
         <source>Another node is being taken out of service</source>
@@ -12715,10 +12607,6 @@
         <translation>%1? Geben Sie yes ein, um fortzufahren:</translation>
     </message>
     <message>
-        <source>Nothing was sent.</source>
-        <translation>Es wurde nichts gesendet.</translation>
-    </message>
-    <message>
         <source>  Step %1 of %2  %3: %4</source>
         <translation>  Schritt %1 von %2  %3: %4</translation>
     </message>
@@ -12923,28 +12811,12 @@
         </translation>
     </message>
     <message>
-        <source>%1 Type yes to continue:</source>
-        <translation>%1 Geben Sie yes ein, um fortzufahren:</translation>
-    </message>
-    <message>
         <source>No changes were made.</source>
         <translation>Es wurden keine Änderungen vorgenommen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Install the certificate on %n endpoints?</source>
-        <comment>Install the certificate on %n endpoint?</comment>
-        <translation>
-            <numerusform>Zertifikat auf %n Endpunkt installieren?</numerusform>
-            <numerusform>Zertifikat auf %n Endpunkten installieren?</numerusform>
-        </translation>
     </message>
     <message>
         <source>The rollback will install %1.</source>
         <translation>Beim Rollback wird %1 installiert.</translation>
-    </message>
-    <message>
-        <source>Restore this certificate?</source>
-        <translation>Dieses Zertifikat wiederherstellen?</translation>
     </message>
     <message>
         <source>back up the current certificate and key to DIR instead of the keychain</source>
@@ -13249,10 +13121,6 @@
     <message>
         <source>map a column to a field or custom attribute, such as start=Begin or user=Who (can be repeated)</source>
         <translation>Spalte einem Feld oder eigenen Attribut zuordnen, z. B. start=Beginn oder user=Wer (mehrfach möglich)</translation>
-    </message>
-    <message>
-        <source>encoding of the file, if it cannot be detected, such as windows-1251</source>
-        <translation>Zeichenkodierung der Datei, falls sie nicht erkannt wird, z. B. windows-1251</translation>
     </message>
     <message>
         <source>List sessions, or show totals with --by</source>
@@ -14075,10 +13943,6 @@
     <message>
         <source>&quot;%1&quot; is not in the form NAMESPACE/NAME</source>
         <translation>„%1“ hat nicht die Form NAMESPACE/NAME</translation>
-    </message>
-    <message>
-        <source>List the workloads of a cluster, and any warnings</source>
-        <translation>Die Workloads eines Clusters und etwaige Warnungen auflisten</translation>
     </message>
     <message>
         <source>Restart every instance of a workload</source>
@@ -19876,10 +19740,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>bestätigen, dass dieser Host ausgeschaltet ist, und ohne ihn fortfahren (mehrfach möglich)</translation>
     </message>
     <message>
-        <source>the name of the cluster, to confirm a restore</source>
-        <translation>der Clustername zur Bestätigung einer Wiederherstellung</translation>
-    </message>
-    <message>
         <source>Run a recovery procedure that status suggests</source>
         <translation>Ein von status vorgeschlagenes Wiederherstellungsverfahren ausführen</translation>
     </message>
@@ -22366,10 +22226,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Option</source>
         <translation>Option</translation>
-    </message>
-    <message>
-        <source>Replace these files?</source>
-        <translation>Diese Dateien ersetzen?</translation>
     </message>
     <message numerus="yes">
         <source>%n active sessions (%1 new, %2 ended)</source>
@@ -25030,10 +24886,6 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>Review the differences with %1, and accept them only if you trust them</source>
         <translation>Prüfen Sie die Unterschiede mit %1 und akzeptieren Sie sie nur, wenn Sie ihnen vertrauen</translation>
-    </message>
-    <message>
-        <source>You have an unfinished run of your own on %1</source>
-        <translation>Sie haben auf %1 selbst einen nicht abgeschlossenen Lauf</translation>
     </message>
     <message>
         <source>No responding host of %1 has a record of an unfinished run</source>
@@ -29571,14 +29423,6 @@ Weitere Hilfe
         <translation>Stoppen Sie die schreibenden Clients, und exportieren Sie zuerst aus der neuen Version, was Sie brauchen.</translation>
     </message>
     <message>
-        <source>Bring the major upgrade to its end</source>
-        <translation>Das Upgrade der Hauptversion zu Ende bringen</translation>
-    </message>
-    <message>
-        <source>It has stopped Patroni on {nodes}; do not start it by hand. &quot;quoratectl run resume&quot; continues the run. Before its point of no return, &quot;quoratectl run cancel&quot; brings the former version back instead, and loses no write.</source>
-        <translation>Es hat Patroni auf {nodes} gestoppt; starten Sie Patroni nicht von Hand. „quoratectl run resume“ setzt den Lauf fort. Vor seinem Point of no Return bringt „quoratectl run cancel“ stattdessen die bisherige Version zurück und verliert keinen Schreibvorgang.</translation>
-    </message>
-    <message>
         <source>Finish the major upgrade of PostgreSQL</source>
         <translation>Upgrade der Hauptversion von PostgreSQL abschließen</translation>
     </message>
@@ -29691,10 +29535,6 @@ Weitere Hilfe
         <translation>PostgreSQL auf eine neue Hauptversion aktualisieren</translation>
     </message>
     <message>
-        <source>PostgreSQL is stopped while pg_upgrade runs. The rehearsal expects an outage of {expected-outage}.</source>
-        <translation>PostgreSQL ist gestoppt, während pg_upgrade läuft. Der Probelauf erwartet diese Ausfallzeit: {expected-outage}.</translation>
-    </message>
-    <message>
         <source>Until the new version is started, a failure or a cancel brings the old one back by itself, and no write is lost. After that, you can roll back onto the kept replica ({keep}) until you finish the upgrade, and lose the writes since.</source>
         <translation>Bis die neue Version gestartet ist, bringt ein Fehler oder Abbruch die alte von selbst zurück, und kein Schreibvorgang geht verloren. Danach ist bis zum Abschluss des Upgrades ein Rollback auf das zurückbehaltene Replikat ({keep}) möglich; dabei gehen die Schreibvorgänge seither verloren.</translation>
     </message>
@@ -29705,14 +29545,6 @@ Weitere Hilfe
     <message>
         <source>Expected outage (empty: as rehearsed)</source>
         <translation>Erwartete Ausfallzeit (leer: wie im Probelauf)</translation>
-    </message>
-    <message>
-        <source>Patroni is paused, so it cannot fail over. Resume it with patronictl</source>
-        <translation>Patroni ist pausiert und kann daher keinen Failover ausführen. Setzen Sie es mit patronictl fort</translation>
-    </message>
-    <message>
-        <source>PgBouncer may be paused. Resume it with the signal USR2</source>
-        <translation>PgBouncer ist möglicherweise pausiert. Setzen Sie ihn mit dem Signal USR2 fort</translation>
     </message>
     <message>
         <source>Address of the kept replica</source>
@@ -29797,6 +29629,206 @@ Weitere Hilfe
     <message>
         <source>PostgreSQL is stopped until the kept replica ({keep}) has become the primary. There is no standby until the others have been copied.</source>
         <translation>PostgreSQL ist gestoppt, bis das zurückbehaltene Replikat ({keep}) Primärserver ist. Es gibt keinen Standby, bis die anderen kopiert sind.</translation>
+    </message>
+    <message>
+        <source>the text is not valid %1</source>
+        <translation>der Text ist kein gültiges %1</translation>
+    </message>
+    <message>
+        <source>the file is binary, or UTF-16 without a byte order mark</source>
+        <translation>die Datei ist binär oder UTF-16 ohne Byte-Order-Mark</translation>
+    </message>
+    <message>
+        <source>Save the file as UTF-8</source>
+        <translation>Speichern Sie die Datei als UTF-8</translation>
+    </message>
+    <message>
+        <source>If it is text, save it as UTF-8, or specify its encoding, for example with --encoding UTF-16LE</source>
+        <translation>Falls sie Text enthält, speichern Sie sie als UTF-8 oder geben Sie ihre Zeichenkodierung an, z. B. mit --encoding UTF-16LE</translation>
+    </message>
+    <message>
+        <source>Save the file as UTF-8 (in Excel, as &quot;CSV UTF-8&quot;), or specify its encoding, for example with --encoding windows-1252</source>
+        <translation>Speichern Sie die Datei als UTF-8 (in Excel als „CSV UTF-8“) oder geben Sie ihre Zeichenkodierung an, z. B. mit --encoding windows-1252</translation>
+    </message>
+    <message>
+        <source>The check &quot;%1&quot; cannot be made: %2</source>
+        <translation>Die Prüfung „%1“ ist nicht möglich: %2</translation>
+    </message>
+    <message>
+        <source>Verify this yourself before you continue</source>
+        <translation>Prüfen Sie dies selbst, bevor Sie fortfahren</translation>
+    </message>
+    <message>
+        <source>not yet known</source>
+        <translation>noch nicht bekannt</translation>
+    </message>
+    <message>
+        <source>The run ignores what this check has found, but no later finding. Your name is recorded</source>
+        <translation>Der Lauf ignoriert, was diese Prüfung gefunden hat, aber keinen späteren Befund. Ihr Name wird protokolliert</translation>
+    </message>
+    <message>
+        <source>Check the steps of the run and the state of the nodes before you continue or cancel it.</source>
+        <translation>Prüfen Sie die Schritte des Laufs und den Zustand der Knoten, bevor Sie ihn fortsetzen oder abbrechen.</translation>
+    </message>
+    <message>
+        <source>Installation may take a few minutes for each node.</source>
+        <translation>Die Installation kann pro Knoten einige Minuten dauern.</translation>
+    </message>
+    <message>
+        <source>No other node can serve, so users are disconnected during the restart</source>
+        <translation>Kein anderer Knoten kann übernehmen, daher werden die Benutzer während des Neustarts getrennt</translation>
+    </message>
+    <message>
+        <source>%1 does not present the certificate that it was sent</source>
+        <translation>%1 liefert das gesendete Zertifikat nicht aus</translation>
+    </message>
+    <message>
+        <source>Not serving since the certificate was sent to %1: %2</source>
+        <translation>Seit das Zertifikat an %1 gesendet wurde, nicht in Betrieb: %2</translation>
+    </message>
+    <message>
+        <source>Repair this, then repeat the replacement. It skips the nodes that have the certificate</source>
+        <translation>Beheben Sie dies und wiederholen Sie dann den Austausch. Knoten, die das Zertifikat bereits haben, werden übersprungen</translation>
+    </message>
+    <message>
+        <source>Wait until %1 serves again</source>
+        <translation>Warten, bis %1 wieder Clients bedient</translation>
+    </message>
+    <message>
+        <source>The cluster is down, so all nodes get the certificate at once, and may restart</source>
+        <translation>Der Cluster ist ausgefallen, daher erhalten alle Knoten das Zertifikat zugleich und starten möglicherweise neu</translation>
+    </message>
+    <message>
+        <source>Each node may restart its services, which interrupts its clients. If the product copies the certificate to the other nodes, they may all restart at once</source>
+        <translation>Jeder Knoten startet möglicherweise seine Dienste neu, was seine Clients unterbricht. Wenn das Produkt das Zertifikat auf die anderen Knoten kopiert, können alle zugleich neu starten</translation>
+    </message>
+    <message>
+        <source>Run %1 has taken %2 out of service</source>
+        <translation>Lauf %1 hat %2 außer Betrieb genommen</translation>
+    </message>
+    <message>
+        <source>Run %1 has done this on purpose</source>
+        <translation>Lauf %1 hat das absichtlich veranlasst</translation>
+    </message>
+    <message>
+        <source>Leave the cleanup to the run as long as it can be resumed or cancelled</source>
+        <translation>Überlassen Sie das Aufräumen dem Lauf, solange er fortgesetzt oder abgebrochen werden kann</translation>
+    </message>
+    <message>
+        <source>A rollback would restore the configuration from before that major upgrade. Install the former version yourself, and keep today&apos;s configuration</source>
+        <translation>Ein Rollback würde die Konfiguration von vor diesem Major-Upgrade wiederherstellen. Installieren Sie die frühere Version selbst und behalten Sie die heutige Konfiguration</translation>
+    </message>
+    <message>
+        <source>An outage must be confirmed with the cluster&apos;s name</source>
+        <translation>Ein Ausfall muss mit dem Namen des Clusters bestätigt werden</translation>
+    </message>
+    <message>
+        <source>A newer series. Read its release notes first.</source>
+        <translation>Eine neuere Versionsreihe. Lesen Sie zuerst die Versionshinweise.</translation>
+    </message>
+    <message>
+        <source>security</source>
+        <translation>Sicherheit</translation>
+    </message>
+    <message>
+        <source>A new major version. A rehearsal shows what would fail and how long the outage would be, and leaves the service alone.</source>
+        <translation>Eine neue Hauptversion. Ein Probelauf zeigt, was fehlschlagen würde und wie lang die Ausfallzeit wäre, und lässt den Dienst unberührt.</translation>
+    </message>
+    <message>
+        <source>Rehearsed. Expected outage: %1.</source>
+        <translation>Geprobt. Erwartete Ausfallzeit: %1.</translation>
+    </message>
+    <message>
+        <source>After finishing, you cannot roll back. Rolling back loses every write since the upgrade.</source>
+        <translation>Nach dem Abschluss ist kein Rollback mehr möglich. Ein Rollback verliert alle Schreibvorgänge seit dem Upgrade.</translation>
+    </message>
+    <message>
+        <source>%1 security</source>
+        <translation>Sicherheit: %1</translation>
+    </message>
+    <message>
+        <source>Accept each warning to continue.</source>
+        <translation>Akzeptieren Sie alle Warnungen, um fortzufahren.</translation>
+    </message>
+    <message>
+        <source>Start run</source>
+        <translation>Lauf starten</translation>
+    </message>
+    <message>
+        <source>Select the file&apos;s encoding in the import dialog</source>
+        <translation>Wählen Sie im Importdialog die Zeichenkodierung der Datei</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>Version %1</translation>
+    </message>
+    <message>
+        <source>A practice package, made on this computer.</source>
+        <translation>Ein Übungspaket, das auf diesem Computer erstellt wird.</translation>
+    </message>
+    <message>
+        <source>Replace these files</source>
+        <translation>Diese Dateien ersetzen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Install the certificate on %n endpoints</source>
+        <comment>Install the certificate on %n endpoint</comment>
+        <translation>
+            <numerusform>Das Zertifikat auf %n Endpunkt installieren</numerusform>
+            <numerusform>Das Zertifikat auf %n Endpunkten installieren</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore this certificate</source>
+        <translation>Dieses Zertifikat wiederherstellen</translation>
+    </message>
+    <message>
+        <source>encoding of a file that is not UTF-8, such as windows-1252</source>
+        <translation>Zeichenkodierung einer Datei, die nicht UTF-8 ist, z. B. windows-1252</translation>
+    </message>
+    <message>
+        <source>the name of the cluster, to confirm a restore or a rollback that loses writes</source>
+        <translation>der Name des Clusters, um eine Wiederherstellung oder ein Rollback zu bestätigen, bei dem Schreibvorgänge verloren gehen</translation>
+    </message>
+    <message>
+        <source>Accept each warning with --accept ID, or fix its cause</source>
+        <translation>Akzeptieren Sie jede Warnung mit --accept ID oder beheben Sie ihre Ursache</translation>
+    </message>
+    <message>
+        <source>The pods can move to another node</source>
+        <translation>Die Pods können auf einen anderen Knoten wechseln</translation>
+    </message>
+    <message>
+        <source>Add a node first, or stop the workloads yourself.</source>
+        <translation>Fügen Sie zuerst einen Knoten hinzu oder stoppen Sie die Workloads selbst.</translation>
+    </message>
+    <message>
+        <source>The configuration that a rollback restores still fits the data</source>
+        <translation>Die Konfiguration, die ein Rollback wiederherstellt, passt noch zu den Daten</translation>
+    </message>
+    <message>
+        <source>PostgreSQL has had a major upgrade since. Install the former Patroni yourself, and keep today&apos;s configuration.</source>
+        <translation>PostgreSQL hatte seitdem ein Major-Upgrade. Installieren Sie das frühere Patroni selbst und behalten Sie die heutige Konfiguration.</translation>
+    </message>
+    <message>
+        <source>Bring the major upgrade or its rollback to its end</source>
+        <translation>Das Upgrade der Hauptversion oder sein Rollback zu Ende bringen</translation>
+    </message>
+    <message>
+        <source>It has stopped Patroni on {nodes}; do not start it by hand. &quot;quoratectl run show&quot; says how the run can go on.</source>
+        <translation>Es hat Patroni auf {nodes} gestoppt; starten Sie Patroni nicht von Hand. „quoratectl run show“ sagt, wie der Lauf weitergehen kann.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is stopped while pg_upgrade runs. The rehearsal expects this outage: {expected-outage}.</source>
+        <translation>PostgreSQL ist gestoppt, während pg_upgrade läuft. Der Probelauf erwartet diese Ausfallzeit: {expected-outage}.</translation>
+    </message>
+    <message>
+        <source>Patroni is paused, so it cannot fail over</source>
+        <translation>Patroni ist pausiert und kann daher keinen Failover ausführen</translation>
+    </message>
+    <message>
+        <source>PgBouncer may be paused until it gets the signal USR2</source>
+        <translation>PgBouncer ist möglicherweise pausiert, bis er das Signal USR2 erhält</translation>
     </message>
 </context>
 <context>
@@ -31579,6 +31611,70 @@ Weitere Hilfe
         <source>Select…</source>
         <translation>Auswählen…</translation>
     </message>
+    <message>
+        <source>Western European</source>
+        <translation>Westeuropäisch</translation>
+    </message>
+    <message>
+        <source>Central European</source>
+        <translation>Mitteleuropäisch</translation>
+    </message>
+    <message>
+        <source>Cyrillic</source>
+        <translation>Kyrillisch</translation>
+    </message>
+    <message>
+        <source>Greek</source>
+        <translation>Griechisch</translation>
+    </message>
+    <message>
+        <source>Turkish</source>
+        <translation>Türkisch</translation>
+    </message>
+    <message>
+        <source>Hebrew</source>
+        <translation>Hebräisch</translation>
+    </message>
+    <message>
+        <source>Arabic</source>
+        <translation>Arabisch</translation>
+    </message>
+    <message>
+        <source>Baltic</source>
+        <translation>Baltisch</translation>
+    </message>
+    <message>
+        <source>Vietnamese</source>
+        <translation>Vietnamesisch</translation>
+    </message>
+    <message>
+        <source>Thai</source>
+        <translation>Thailändisch</translation>
+    </message>
+    <message>
+        <source>Japanese</source>
+        <translation>Japanisch</translation>
+    </message>
+    <message>
+        <source>Chinese</source>
+        <translation>Chinesisch</translation>
+    </message>
+    <message>
+        <source>Korean</source>
+        <translation>Koreanisch</translation>
+    </message>
+    <message>
+        <source>Unicode</source>
+        <translation>Unicode</translation>
+    </message>
+    <message>
+        <source>Encoding</source>
+        <translation>Zeichenkodierung</translation>
+    </message>
+    <message>
+        <source>Applies to files that have no byte order mark.</source>
+        <translation>Gilt für Dateien ohne Byte-Order-Mark.</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::IncidentCard</name>
@@ -32815,17 +32911,13 @@ Weitere Hilfe
         <source>cannot reach this node</source>
         <translation>erreicht diesen Knoten nicht</translation>
     </message>
+    <message>
+        <source>Maintenance</source>
+        <translation>Wartung</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::OffersCard</name>
-    <message>
-        <source>A newer series. Read its release notes first.</source>
-        <translation>Eine neuere Versionsreihe. Lesen Sie zuerst die Versionshinweise.</translation>
-    </message>
-    <message>
-        <source>security</source>
-        <translation>Sicherheit</translation>
-    </message>
     <message>
         <source>Upgrade…</source>
         <translation>Upgrade…</translation>
@@ -32835,24 +32927,12 @@ Weitere Hilfe
         <translation>Patchen…</translation>
     </message>
     <message>
-        <source>%1 security</source>
-        <translation>Sicherheit: %1</translation>
-    </message>
-    <message>
         <source>Refresh</source>
         <translation>Aktualisieren</translation>
     </message>
     <message>
         <source>Refreshing the package indexes…</source>
         <translation>Die Paketindizes werden aktualisiert…</translation>
-    </message>
-    <message>
-        <source>Version %1</source>
-        <translation>Version %1</translation>
-    </message>
-    <message>
-        <source>A practice package, made on this computer.</source>
-        <translation>Ein Übungspaket, das auf diesem Computer erstellt wird.</translation>
     </message>
     <message>
         <source>Available from the hosts&apos; repositories</source>
@@ -32867,20 +32947,8 @@ Weitere Hilfe
         <translation>Jeden Host anzeigen</translation>
     </message>
     <message>
-        <source>A new major version. A rehearsal shows what would fail and how long the outage would be, and leaves the service alone.</source>
-        <translation>Eine neue Hauptversion. Ein Probelauf zeigt, was fehlschlagen würde und wie lang die Ausfallzeit wäre, und lässt den Dienst unberührt.</translation>
-    </message>
-    <message>
-        <source>Rehearsed. Expected outage: %1.</source>
-        <translation>Geprobt. Erwartete Ausfallzeit: %1.</translation>
-    </message>
-    <message>
         <source>Rehearse…</source>
         <translation>Probelauf…</translation>
-    </message>
-    <message>
-        <source>After finishing, you cannot roll back. Rolling back loses every write since the upgrade.</source>
-        <translation>Nach dem Abschluss ist kein Rollback mehr möglich. Ein Rollback verliert alle Schreibvorgänge seit dem Upgrade.</translation>
     </message>
     <message>
         <source>Finish upgrade…</source>

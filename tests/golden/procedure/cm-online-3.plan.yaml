@@ -281,3 +281,8 @@ steps:
     expected: 2 min
     warn-after: 10 min
     limit: 15 min
+work:
+  kind: upgrade
+  from:
+    - "2.10.0"
+  to: "2.11.0"

@@ -306,3 +306,5 @@ steps:
     expected: 2 min
     warn-after: 10 min
     limit: 15 min
+work:
+  kind: other

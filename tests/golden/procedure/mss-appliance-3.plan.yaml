@@ -877,3 +877,8 @@ steps:
     expected: 10 s
     limit: 5 min
     closes: ssh-started
+work:
+  kind: upgrade
+  from:
+    - "14.1.0"
+  to: "14.2.0"

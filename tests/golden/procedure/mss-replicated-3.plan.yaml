@@ -334,3 +334,8 @@ steps:
     expected: 10 s
     limit: 5 min
     closes: replication-apart
+work:
+  kind: upgrade
+  from:
+    - "13.1.0"
+  to: "13.2.0"
