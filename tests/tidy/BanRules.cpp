@@ -66,6 +66,9 @@ const std::vector<Ban>& asyncBans()
         {"os-condition", R"(\bQ_OS_\w+|\b(_WIN32|__linux__|__APPLE__|__GLIBC__)\b)",
          "what depends on the operating system belongs in core/os", Reading::Code,
          inProgramOutside("core/os/")},
+        {"run-start", R"(\bStartRequest\b|[rR]uns(\(\))?(\.|->)start\()",
+         "it would go round the one sequence of planning, consent and alert: use WorkDriver",
+         Reading::Code, inProgramOutside("core/service/work/WorkDriver.")},
         {"foreach", R"(\b(foreach|Q_FOREACH)\s*\()", "use a range for", Reading::Code, everywhere},
     };
     return bans;
@@ -100,9 +103,6 @@ const std::vector<Ban>& seamBans()
              return source.folder() == QStringLiteral("core/run")
                     || source.folder() == QStringLiteral("core/quorum");
          }},
-        {"run-start", R"(\bStartRequest\b|[rR]uns(\(\))?(\.|->)start\()",
-         "it would go round the one sequence of planning, consent and alert: use WorkDriver",
-         Reading::Code, inProgramOutside("core/service/work/WorkDriver.")},
         {"singleton",
          R"((?<!QCoreApplication::)(?<!QApplication::)(?<!QGuiApplication::)\binstance\(\))",
          "no singletons: pass it to the constructor", Reading::Code, inProgram},

@@ -43,6 +43,21 @@ QPushButton* makeActionButton(QAction* action, QWidget* parent)
     return button;
 }
 
+void addServices(std::vector<KeyValueItem>& items, const NodeRecord& record, TimePoint now)
+{
+    for (const ServiceState& service : record.last->self.services) {
+        const QString state = service.running ? NodesPane::tr("running") : NodesPane::tr("stopped");
+        if (record.isReachable()) {
+            items.push_back({service.name, state});
+        } else { // the service may have gone down with the node
+            items.push_back({service.name,
+                             NodesPane::tr("last known: %1, %2 ago")
+                                 .arg(state, durationText(now - record.last->observedAt)),
+                             TextStyle::Body, Tone::Unknown});
+        }
+    }
+}
+
 void addUpdates(std::vector<KeyValueItem>& items, const NodeSelf& self)
 {
     items.push_back({NodesPane::tr("Updates"), !self.updatesAvailable
@@ -139,17 +154,7 @@ std::vector<KeyValueItem> factsOf(const service::ClusterStatus& status, const No
                          staged.verified ? Tone::Plain : Tone::Bad,
                          staged.verified ? Glyph::Check : Glyph::Cross});
     }
-    for (const ServiceState& service : self.services) {
-        const QString state = service.running ? NodesPane::tr("running") : NodesPane::tr("stopped");
-        if (record.isReachable()) {
-            items.push_back({service.name, state});
-        } else { // the service may have gone down with the node
-            items.push_back({service.name,
-                             NodesPane::tr("last known: %1, %2 ago")
-                                 .arg(state, durationText(now - record.last->observedAt)),
-                             TextStyle::Body, Tone::Unknown});
-        }
-    }
+    addServices(items, record, now);
     for (const Condition& condition : self.conditions) {
         items.push_back({NodesPane::tr("Condition"), condition.text.translated(), TextStyle::Body,
                          condition.severity == Severity::Error ? Tone::Bad : Tone::Warn});

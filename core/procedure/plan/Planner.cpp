@@ -200,8 +200,8 @@ void copyHead(Plan& plan, const Procedure& procedure, const ClusterSnapshot& sna
     plan.backupFolder = procedure.wantsBackup ? options.backupFolder : QString();
 }
 
-void addWork(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
-             const PlanOptions& options)
+Plan withWork(Plan plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
+              const PlanOptions& options)
 {
     Work& work = plan.work.emplace(plannedWork(procedure.work, plan));
     work.nodes = options.nodes;
@@ -212,6 +212,7 @@ void addWork(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snap
             work.from.append(version);
         }
     }
+    return plan;
 }
 
 /// The version that the operator gives for ready nodes that report none; nullopt if none is needed,
@@ -558,8 +559,7 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     markNoReturn(plan, procedure.noReturn);
     detail::addNotices(plan, procedure, assessment.leader);
     noteUnprovedVoters(plan, assessment);
-    addWork(plan, procedure, snapshot, options);
-    return plan;
+    return withWork(std::move(plan), procedure, snapshot, options);
 }
 
 } // namespace quorate::procedure

@@ -226,19 +226,30 @@ void Waits::pauseForVersion(const NodeRecord& record, bool hasRestarted)
     }
 }
 
+namespace {
+
+quorum::BackCriteria criteriaOfReturn(const procedure::Plan& plan, const RunState& state,
+                                      const NodeId& node)
+{
+    quorum::BackCriteria criteria;
+    criteria.node = node;
+    criteria.beside = nodesBeside(state);
+    criteria.mustServe = !awaitsCleanup(state, node);
+    criteria.version = expectedVersion(plan, state, node);
+    criteria.stabilisation = plan.stabilisation;
+    criteria.greenInterval = plan.greenInterval;
+    if (state.nodeOut == node) {
+        criteria.bootIdBefore = state.bootIdBeforeReboot;
+    }
+    return criteria;
+}
+
+} // namespace
+
 void Waits::judgeWaitBack()
 {
     const NodeId node = *m_flow.step().node;
-    quorum::BackCriteria criteria;
-    criteria.node = node;
-    criteria.beside = nodesBeside(m_state);
-    criteria.mustServe = !awaitsCleanup(m_state, node);
-    criteria.version = expectedVersion(m_plan, m_state, node);
-    criteria.stabilisation = m_plan.stabilisation;
-    criteria.greenInterval = m_plan.greenInterval;
-    if (m_state.nodeOut == m_flow.step().node) {
-        criteria.bootIdBefore = m_state.bootIdBeforeReboot;
-    }
+    quorum::BackCriteria criteria = criteriaOfReturn(m_plan, m_state, node);
     const NodeRecord* record = m_state.live.snapshot->node(node);
     const bool hasNoVersion =
         record != nullptr && record->last && record->last->self.version.isNull();

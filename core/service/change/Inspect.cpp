@@ -6,9 +6,12 @@
 #include "core/run/HostChecks.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/shared/SharedChecks.h"
+#include "core/system/Definition.h"
 
 #include <QPointer>
 #include <QUuid>
+
+#include <set>
 
 namespace quorate::service {
 namespace {
@@ -23,6 +26,29 @@ QString sshAliasLines(const ClusterSnapshot& snapshot)
         }
     }
     return lines;
+}
+
+/// Data can be lost on a node that stays in service, so a check against that runs there too.
+std::set<NodeId> nodesWithChecks(const procedure::Plan& plan,
+                                 const systems::DefinitionPtr& definition)
+{
+    const std::vector<NodeId> disturbed = run::nodesToInspect(plan);
+    std::set<NodeId> nodes(disturbed.begin(), disturbed.end());
+    QStringList guarded;
+    for (const auto& check :
+         definition ? definition->preflight : std::vector<systems::HostCheck>()) {
+        if (check.severity == Severity::Warning
+            || check.doubt == systems::HostCheck::Doubt::NeedsConsent) {
+            guarded += check.before;
+        }
+    }
+    for (const procedure::PlanStep& step : plan.steps) {
+        if (const act::Command* command = commandIn(step.act);
+            step.node && command != nullptr && guarded.contains(command->action)) {
+            nodes.insert(*step.node);
+        }
+    }
+    return nodes;
 }
 
 } // namespace
@@ -73,7 +99,7 @@ Async<CheckResults> inspectPlan(Context& context, ClusterService& cluster,
 {
     const QString round = QUuid::createUuid().toString(QUuid::Id128);
     std::vector<procedure::InspectionRequest> requests;
-    for (const NodeId& node : run::nodesToInspect(plan)) {
+    for (const NodeId& node : nodesWithChecks(plan, cluster.platform().definition())) {
         requests.push_back(run::inspectionRequest(plan, node));
         requests.back().variables[run::kCheckRound] = round;
         if (procedure::createsCluster(plan.purpose)) {

@@ -380,7 +380,7 @@ patroni_read() {
   [ -f "$data/PG_VERSION" ] && owner=$(stat -Lc %u "$data")
 }
 
-# A major upgrade of PostgreSQL changes the paths in Patroni's file. It may have been a colleague's, so the host is asked.
+# A major upgrade changes the paths in Patroni's file. It may have been a colleague's, so the host is asked.
 patroni_check_restored_paths() {
   saved=$(secured_folder "$target_version")/configuration$(readlink -m -- "$config_file")
   [ -n "$config_file" ] && [ -e "$saved" ] && patroni_read || not_applicable

@@ -380,7 +380,7 @@ TEST_F(CtlRestart, aWarningOfAHostCheckIsInThePlanAndMustBeAccepted)
     EXPECT_EQ((hosts.read("a/events") + hosts.read("b/events")).count("restart"), 2);
 }
 
-TEST_F(CtlRestart, aRunThatHasBegunIsNotAskedAboutANewWarning)
+TEST_F(CtlRestart, aLossThatIsFoundDuringARunNeedsItsConsentToo)
 {
     hosts.write("edit", R"(for host in a b; do echo port=0 >"$HOST/../$host/configuration"; done)");
     call(kRestart, 1);
@@ -389,7 +389,9 @@ TEST_F(CtlRestart, aRunThatHasBegunIsNotAskedAboutANewWarning)
         hosts.write(host + "/configuration", "port=1\n");
         hosts.write(host + "/unsaved", "The queue would be lost.");
     }
-    call("run resume");
+    call("run resume", 1);
+    EXPECT_EQ((hosts.read("a/events") + hosts.read("b/events")).count("restart"), 1);
+    call("run override unsaved");
     EXPECT_EQ((hosts.read("a/events") + hosts.read("b/events")).count("restart"), 2);
 }
 

@@ -34,7 +34,8 @@ std::vector<Shipped> everyShippedPlan()
     test::systemPlansFor(std::nullopt, [&all](const auto& plan, const auto& procedure, auto&&...) {
         all.push_back({procedure, plan});
     });
-    for (const procedure::Procedure& each : procedure::loadProcedures().value()) {
+    const std::vector<procedure::Procedure> builtIn = procedure::loadProcedures().value();
+    for (const procedure::Procedure& each : builtIn) {
         const QString path = u"tests/golden/procedure/%1-3.plan.yaml"_s.arg(each.id.value);
         all.push_back({each, service::readPlan(test::sourcePath(path)).value()});
     }
@@ -55,6 +56,12 @@ protected:
         clusters->at(0).setStatus(status);
         runs.isDown = isDown;
         upgrades.shipped = {shipped.procedure};
+        for (const Shipped& other : all) {
+            if (other.procedure.finish == shipped.procedure.id
+                || other.procedure.rollback == shipped.procedure.id) {
+                upgrades.shipped.push_back(other.procedure);
+            }
+        }
         plan = shipped.plan;
         plan.cluster = status.identity;
         plan.package.reset(); // staging has tests of its own
@@ -183,6 +190,7 @@ protected:
         }
     }
 
+    const std::vector<Shipped> all = everyShippedPlan();
     procedure::Plan plan;
     int recoveries = 0;
     int replacements = 0;
@@ -192,7 +200,6 @@ TEST_F(EveryStart, NeedsTheSameConsents)
 {
     openUnpainted(fixtures::proxyPair());
     window.reset();
-    const std::vector<Shipped> all = everyShippedPlan();
     for (const Shipped& shipped : all) {
         for (const auto& [environment, isDown] :
              {std::pair(Environment::Test, false), std::pair(Environment::Untagged, false),

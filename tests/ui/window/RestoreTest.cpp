@@ -22,6 +22,7 @@ protected:
         open(fixtures::stoppedEtcd(isLastSilent));
         fixtures::equipEtcd(clusters->at(0), upgrades, folder.write(test::text("a.db"), "data"));
         upgrades.nextPlan = procedure::Plan{};
+        upgrades.nextPlan->cluster = clusters->at(0).status()->identity;
         test::drainEvents();
     }
     void pressRestore()

@@ -19,6 +19,7 @@ protected:
     {
         open(fixtures::runningEtcd());
         fixtures::offerUpdates(clusters->at(0), upgrades);
+        upgrades.nextPlan->cluster = clusters->at(0).status()->identity;
         window->links().followLink(u"updates"_s);
         ASSERT_TRUE(test::waitUntil([&] { return shows(u"1 host needs a reboot"_s); }));
     }
@@ -124,6 +125,7 @@ TEST_F(UpdatesWindow, AfterAPauseAClickInTheSamePlaceStartsTheRun)
     const QPoint place = button->mapTo(window.get(), button->rect().center());
     ASSERT_TRUE(next() && test::waitUntil([&] { return button->isEnabled(); }));
     clock.advance(Seconds(3));
+    test::drainEvents(); // the footer is laid out during the pause
     QTest::mouseClick(window->windowHandle(), Qt::LeftButton, {}, place);
     test::drainEvents();
     EXPECT_EQ(runs.started.size(), 1U);

@@ -32,6 +32,7 @@ protected:
                 view.work.isMajor && view.work.kind != procedure::WorkKind::Rehearse;
         }
         runs.plans[id] = night.plan;
+        runs.plans[id].procedure = view.method;
         runs.add(view);
         return id;
     }
