@@ -28,6 +28,19 @@ QString commandOfWork(WorkKind kind)
                                                : toString(WorkKind::Upgrade);
 }
 
+/// `upgrade` runs any plan, so the command alone would pass a rollback off as an upgrade.
+QString titleOfWork(const Work& work)
+{
+    const QString command = commandOfWork(work.kind);
+    QStringList details{work.component};
+    if (work.kind != WorkKind::RenewCertificates && toString(work.kind) != command) {
+        details.prepend(toString(work.kind));
+    }
+    details.removeAll(QString());
+    return details.isEmpty() ? command
+                             : QStringLiteral("%1 (%2)").arg(command, details.join(u", "));
+}
+
 /// "upgrade:postgresql". The IDs of patches and renewals are stored as their commands.
 QString subjectOfWork(const Work& work)
 {
@@ -68,7 +81,7 @@ bool isKnownToBePatched(const NodeId& node, const UpdateSurvey& updates, TimePoi
 
 Need undoneWorkNeed(const Work& work, const Text& why, const ClusterStatus* status)
 {
-    Need need{.title = Text::tr("Work left undone by quoratectl %1").arg(commandOfWork(work.kind)),
+    Need need{.title = Text::tr("Work left undone by quoratectl %1").arg(titleOfWork(work)),
               .text = Text::sentences({why})};
     if (status == nullptr) { // then the component is not known either
         need.id = needsEndedBy({}, work).first();

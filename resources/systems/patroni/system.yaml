@@ -212,7 +212,7 @@ poll:
                  | select($type == "logical" or ($members != [] and all($members[]; .name | ascii_downcase | gsub("[-.]"; "_") != $slot)))
                  | "The \($type) replication slot \($slot) has no consumer on this replica, and keeps WAL that can fill the disk. Unless its consumer will return here, run on this node: select pg_drop_replication_slot('\($slot)')"],
        errors: [(select($leads and $incomplete) | $unlisted),
-                (select($keptVersion and $status.state) | "Patroni runs on this node, although it is kept on PostgreSQL \($keptVersion). Stop it."),
+                (select($keptVersion and $status.state) | "Patroni runs on this node, although it is kept on PostgreSQL \($keptVersion). Only a rollback may start it."),
                 (select($delayed and $database == null) | $status.tags | select(.nofailover or .noloadbalance or (.failover_priority // 1) <= 0 | not)
                  | "This delayed replica could be promoted. Give it the tag nofailover.")]}
       + (if $voters == [] then {} else {voters: ($voters | length), votersReady: ($voters | map(select(.healthy)) | length)} end)

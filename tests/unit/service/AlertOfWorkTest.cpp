@@ -67,6 +67,16 @@ TEST_F(UndoneWork, IsResolvedOnlyByTheSameWork)
     EXPECT_TRUE(resolves(minor, workDoneBy(*inWindow, *cluster.status(), {}).value()));
 }
 
+TEST_F(UndoneWork, SaysWhichWorkItIs)
+{
+    const auto title = [this](const char* name) {
+        return undoneWorkNeed(shipped(name).work, {}, nullptr).title.english().section(u' ', 5);
+    };
+    EXPECT_EQ(title("upgrade"), u"upgrade");
+    EXPECT_EQ(title("patch-os"), u"patch");
+    EXPECT_EQ(title("major-rollback"), u"upgrade (rollback, postgresql)");
+}
+
 TEST_F(UndoneWork, AnAlertOfRelease06IsResolvedByAnyUpgrade)
 {
     const auto raise = [this](Alerts& alerts) {
