@@ -63,8 +63,12 @@ void rollBackByProcedure(Session& session, const ClusterId& cluster, const Proce
         session.endWith(parameters.error());
         return;
     }
+    service::PlanRequest request;
+    request.cluster = cluster;
+    request.procedure = id;
+    request.parameters = *parameters;
     doWork(session, {.kind = procedure::WorkKind::RollBack,
-                     .request = {.cluster = cluster, .procedure = id, .parameters = *parameters},
+                     .request = request,
                      .checksFirst = !session.arguments().has("--yes")});
 }
 
