@@ -7,6 +7,7 @@
 #include "core/service/change/Inspect.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/service/history/RunBook.h"
 #include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/shared/Sharers.h"
 #include "core/service/takeover/Salvage.h"
