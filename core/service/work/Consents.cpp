@@ -149,9 +149,9 @@ Result<Consents> judgeStart(const procedure::Plan& plan, const Admission& admiss
     if (!admission.blockers.empty()) {
         return fail(admission.blockers.front());
     }
-    const Consents consents =
+    Consents consents =
         consentsFor(plan, admission, circumstancesOf(answers.channel, plan, status, runs));
-    return consents.judge(answers).map([&consents] { return consents; });
+    return consents.judge(answers).map([&consents] { return std::move(consents); });
 }
 
 Text whyNamed(Channel channel, Environment environment, const procedure::Work& work,

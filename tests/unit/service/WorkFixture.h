@@ -20,7 +20,7 @@ protected:
     /// Adds a run of that procedure, all of whose steps are done.
     RunId addRun(const char* name, run::RunPhase phase = run::RunPhase::Succeeded)
     {
-        const RunId id{u"run-%1"_s.arg(runs.runs().size())};
+        RunId id{u"run-%1"_s.arg(runs.runs().size())};
         run::RunView view = run::viewOf(night.plan, run::initialState(night.plan, id), {});
         view.phase = phase;
         view.method = shipped(name).id;

@@ -69,7 +69,7 @@ Async<ExecResult> runExec(const ExecSpec& spec, const ExecCommand& command,
     call.environment.insert(QStringLiteral("KUBERNETES_EXEC_INFO"),
                             QString::fromUtf8(execInfo(spec, cluster)));
     if (onSaid) {
-        call.onErrors = [spec, onSaid](const QByteArray& errors) {
+        call.onErrors = [spec, onSaid = std::move(onSaid)](const QByteArray& errors) {
             onSaid(withoutSecrets(errors, spec));
         };
     }
