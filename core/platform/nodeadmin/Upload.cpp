@@ -62,7 +62,7 @@ private:
                                });
     }
 
-    /// Sends until the first error. Progress counts as success, so the attempts are counted anew.
+    /// Sends until the first error. Progress counts as success, so it resets the attempts.
     [[nodiscard]] Async<void> attempt()
     {
         const Resolver<void> ended;
