@@ -19,7 +19,7 @@ export PATH LC_ALL LANGUAGE QUORATE_DIR
 umask 022
 q_host=$(uname -n)
 { read -r q_machine </etc/machine-id; } 2>/dev/null
-q_boot=$(cat /proc/sys/kernel/random/boot_id 2>/dev/null || { sysctl -n kern.boottime | cksum | tr ' ' -; } 2>/dev/null)
+{ read -r q_boot </proc/sys/kernel/random/boot_id || q_boot=$(sysctl -n kern.boottime | cksum | tr ' ' -); } 2>/dev/null
 
 # To log its input, sudo passes it on through a pipe of its own. Only then is its configuration worth a look.
 q_logs_input=
@@ -64,6 +64,20 @@ q_answer() { # MARKER NAME SCRIPT; q_errors must follow it in the pipeline
 }
 
 q_errors() { exec tail -c 4096 4>&1 >&3; }
+
+# FOLDER COUNT. Waits a moment for the checks of inspect.sh, then prints their answers or "pending FOLDER".
+q_inspected() {
+  [ -d "$1" ] || return
+  q_still_locked=75
+  { flock -E "$q_still_locked" -w 0.5 6; } 2>/dev/null 6<"$1"
+  set -- "$1" "$2" "$?" "$1"/ended.*
+  if [ -e "$4" ] && [ $# = $(($2 + 3)) ]; then
+    cat "$1"/answer.* && rm -rf "$1"
+    return
+  fi
+  [ "$3" = "$q_still_locked" ] || q_nap # BusyBox's flock cannot wait
+  printf 'pending %s' "$1"
+}
 
 # NAME LOOP SCRIPT. Runs LOOP, which is probe.sh, in the background.
 q_probe_start() {

@@ -12,9 +12,10 @@ not_applicable() { exit 214; }
 # NAME… A program whose file exists may still lack a library or a module, so those that are known to be
 # harmless are run.
 need_tools() {
-  q_lacking=$(for name; do
-    case $name in */*) [ -x "$name" ] ;; *) have "$name" ;; esac || printf '%s, ' "$name"
-  done)
+  q_lacking=''
+  for q_name; do
+    case $q_name in */*) [ -x "$q_name" ] ;; *) have "$q_name" ;; esac || q_lacking="$q_lacking$q_name, "
+  done
   [ -z "$q_lacking" ] || die "Not installed: ${q_lacking%, }."
   for q_name; do
     case ${q_name##*/} in
@@ -25,9 +26,13 @@ need_tools() {
       patronictl | supervisorctl) q_option=--help ;;
       *) continue ;;
     esac
-    q_said=$(run_trusted "$q_name" "$q_option" 2>&1 </dev/null) && [ -n "$q_said" ] ||
-      die "$q_name is installed, but does not run: $(printf '%s\n' "${q_said:-It prints nothing.}" | tail -n 1)"
+    read_once '' need_tool_to_run "$q_name" "$q_option"
   done
+}
+
+need_tool_to_run() {
+  q_said=$(exec_trusted "$@" 2>&1 </dev/null) && [ -n "$q_said" ] ||
+    die "$1 is installed, but does not run: $(printf '%s\n' "${q_said:-It prints nothing.}" | tail -n 1)"
 }
 
 # COMMAND… Fails if this check would block, and not if it cannot be verified or does not apply.
@@ -45,22 +50,32 @@ need_check() {
 existing_path() { if [ -e "$1" ]; then printf '%s\n' "$1"; else existing_path "$(dirname -- "$1")"; fi; }
 
 # PATH COLUMN. findmnt also lists mounts that another one hides, so this asks the kernel which one is in use.
-mount_field() (
-  at=$(existing_path "$1")
-  used=$(sed -n 's/^mnt_id:[[:space:]]*//p' /proc/self/fdinfo/0 2>/dev/null <"$at") || true
-  { observe findmnt -rnvo "ID,$2" | grep "^$used " || findmnt -rnvo "ID,$2" -T "$at"; } | sed -n '$s/^[0-9]* //p'
-)
+mount_field() { mount_read_field "$@" && print_line "$q_value"; }
+
+mount_read_field() {
+  [ -e "$1" ] || set -- "$(existing_path "$1")" "$2"
+  q_mount=''
+  { while read -r q_key q_value; do [ "$q_key" != mnt_id: ] || q_mount=$q_value; done </proc/self/fdinfo/5; } \
+    2>/dev/null 5<"$1" || true
+  read_once q_observed read_observed findmnt -rnvo "ID,$2" || q_observed=''
+  q_value='' q_prefix="$q_mount "
+  each_line "$q_observed" note_value
+  [ -n "$q_value" ] || q_value=$(findmnt -rnvo "ID,$2" -T "$1" | sed -n '$s/^[0-9]* //p')
+}
 
 # FOLDER BYTES
 need_space() {
-  set -- "$1" "$2" "$(df -Pk "$(existing_path "$1")" | awk 'NR == 2 { print $4 }')"
+  q_place=$1
+  [ -e "$1" ] || q_place=$(existing_path "$1")
+  set -- "$1" "$2" "$(df -Pk "$q_place" | awk 'NR == 2 { print $4 }')"
   [ -n "$3" ] || fail_unknown "The free space of $1 cannot be read."
   [ $(($3 * 1024)) -ge "$2" ] || die "$1 needs $(($2 / 1000000)) MB of free space, but has $(($3 * 1024 / 1000000)) MB."
 }
 
 # FOLDER
 need_exec() {
-  case ,$(mount_field "$1" OPTIONS), in
+  mount_read_field "$1" OPTIONS
+  case ,$q_value, in
     *,noexec,*) die "$1 is on a file system that is mounted with noexec, so programs cannot run there." ;;
   esac
 }
@@ -73,7 +88,9 @@ certificates_valid() {
     have openssl || not_verified "openssl is not installed, so $q_file was not read."
     q_end=$(openssl x509 -noout -enddate -in "$q_file" 2>/dev/null) ||
       die "$q_file is not readable or contains no PEM certificate."
-    openssl x509 -noout -checkend 0 -in "$q_file" | grep -q 'will not expire' ||
-      die "The certificate $q_file expired on ${q_end#*=}."
+    case $(openssl x509 -noout -checkend 0 -in "$q_file") in
+      *'will not expire'*) ;;
+      *) die "The certificate $q_file expired on ${q_end#*=}." ;;
+    esac
   done
 }

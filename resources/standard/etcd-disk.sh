@@ -20,9 +20,16 @@ etcd_locate_data() {
 
 # Sets $options, $data_dir and $wal_dir to those of the running member.
 etcd_read_process() {
-  pid=$(etcd_pid) || return
+  pid=''
+  etcd_read_pid || return
+  pid=$q_etcd
+  read_once 'options container data_dir wal_dir' etcd_examine_process "$pid"
+}
+
+etcd_examine_process() {
   process_read_container "$pid"
-  options=$(etcd_options "$pid") container=$q_container
+  container=$q_container
+  etcd_read_options "$pid"
   etcd_locate_data
 }
 
@@ -40,8 +47,17 @@ etcd_read_disk() {
     not-found) die "This host has no service $unit." ;;
     masked) die "The service $unit is masked." ;;
   esac
-  unit_text=$(unit_lines)
-  environment=$(unit_environment) && unit_start=$(unit_prefix) || exit 1
+  unit_read_text
+  read_once 'unsure config_file binary arguments environment unit_start work_dir options data_dir wal_dir' \
+    etcd_examine_unit "$unit" "${unit_loaded:-}" "${program:-}" "${etcd_defaults:-}" "${etcd_process:-}"
+}
+
+etcd_print_variable() { case $1 in ETCD_*=?*) printf '%s\n' "$1" ;; esac }
+etcd_is_computed() { case $1 in *%[a-zA-Z]* | *[\$\`\;\|\>]*) ;; *) false ;; esac }
+
+etcd_examine_unit() {
+  unit_derive unit_print_environment && environment=$q_output || exit 1
+  unit_derive unit_print_prefix && unit_start=$q_output || exit 1
   words=$(unit_command "$environment")
   [ -n "$words" ] || fail_unknown "The service $unit names no command."
   nl='
@@ -56,10 +72,10 @@ etcd_read_disk() {
   esac
   binary=${words%%"$nl"*}
   [ "$binary" = "$words" ] || arguments=${words#*"$nl"}
-  environment=$(printf '%s\n' "${etcd_defaults:-}" "$environment" | grep '^ETCD_.*=.' || true)
+  environment=$(each_line "${etcd_defaults:-}$nl$environment" etcd_print_variable)
   if ! { [ "${binary##*/}" = etcd ] || [ "$binary" = "${program:-}" ]; } ||
-    [ "$(head -c 2 "$(command -v -- "$binary")" 2>/dev/null)" = '#!' ] ||
-    printf '%s\n' "$arguments" "$environment" | grep -q '%[a-zA-Z]\|[$`;|>]'; then
+    { program_read_path "$binary" && program_read_interpreter "$q_program_path" && [ -n "$q_interpreter" ]; } ||
+    etcd_is_computed "$arguments$nl$environment"; then
     unsure="The options of etcd are computed when the service $unit starts (through $binary)."
     if running=$(etcd_pid); then
       arguments=$(process_arguments "$running") environment=$(
@@ -111,19 +127,17 @@ etcd_check_flags() (
 )
 
 etcd_has_data() {
-  [ -f "$data_dir/member/snap/db" ] && [ -n "$(find "$wal_dir/" -maxdepth 1 -name '*.wal' 2>/dev/null)" ]
+  [ -f "$data_dir/member/snap/db" ] && { [ -n "$(find "$wal_dir/" -maxdepth 1 -name '*.wal')" ]; } 2>/dev/null
 }
 
 etcd_check_data() (
   wal_bytes=128000000 # etcd allocates two log files
   [ -z "$container" ] || exit 0
-  if running=$(etcd_pid); then
-    used=$(find "/proc/$running/fd" \( -lname '*/member/snap/db' -o -lname '*.wal' \) -printf '%l\n' 2>/dev/null |
+  if etcd_read_pid; then
+    member=$(realpath -m "$data_dir/member")
+    used=$(find "/proc/$q_etcd/fd" \( -lname '*/member/snap/db' -o -lname '*.wal' \) -printf '%l\n' 2>/dev/null |
       sed 's|/member/snap/db$||; s|/[^/]*\.wal$||' |
-      grep -vxF -m 1 "$(
-        realpath -m "$data_dir" "$wal_dir"
-        realpath -m "$data_dir/member" | sed 's|/member$||'
-      )") &&
+      grep -vxF -m 1 -e "$(realpath -m "$data_dir" "$wal_dir")" -e "${member%/member}") &&
       die "etcd has its data in $used, but would restart with $data_dir and $wal_dir. Check data-dir, wal-dir and name."
   elif [ -n "$unsure" ]; then
     exit 0
@@ -162,7 +176,7 @@ etcd_check_certificates() (
 
 # Prints the words that start a program as the service would start etcd.
 etcd_launcher() {
-  printf '%s\n' "$unit_start" -i "$environment" "$1" | grep . && { [ -z "$arguments" ] || printf '%s\n' "$arguments"; }
+  for words in "$unit_start" -i "$environment" "$1" "$arguments"; do print_line "$words"; done
 }
 
 # Picks the cause from the output of a failed start.
@@ -179,15 +193,18 @@ etcd_complaint() {
 etcd_trial_start() (
   trial_seconds=15
   have ip || not_verified "The program ip is not installed."
-  launch=$(etcd_launcher /proc/self/fd/9) \
-  addresses=$(observe ip -o address | awk '$2 != "lo" || $6 != "host" { print $4 }')
-  logs=$(printf '%s\n' "$options" | sed -n 's/^log-outputs[.0-9]*=//p' | tr , '\n' | grep ^/ | grep -v ^/dev/ || true)
+  launch=$(etcd_launcher /proc/self/fd/9)
+  read_host_addresses || true
+  addresses=$q_outer_addresses
+  logs=''
+  ! has_line_starting log-outputs "$options" || logs=$(printf '%s\n' "$options" | awk -F , '
+    sub(/^log-outputs[.0-9]*=/, "") { for (n = 1; n <= NF; n++) if ($n ~ /^\// && $n !~ /^\/dev\//) print $n }')
   exec 9<"$program"
   # The launcher changes to the service's user once the mounts are made.
   # shellcheck disable=SC2016
   code=0 said=$(program='' isolated sh -ec '
     echo "$7" >/proc/sys/net/ipv4/ip_nonlocal_bind || true
-    for address in $2; do ip address add "${address%/*}" dev lo 2>/dev/null || true; done
+    for address in $2; do ip address add "$address" dev lo 2>/dev/null || true; done
     for log in $3; do [ ! -f "$log" ] || mount -n --bind /dev/null "$log"; done
     [ ! -d "$4/member" ] || { mount -n -t tmpfs none "$4/member"; mkdir "$4/member/wal"; }
     [ ! -d "$5" ] || { mount -n -t tmpfs none "$5"; : >"$5/0.wal"; }
@@ -195,9 +212,9 @@ etcd_trial_start() (
     printf "%s\n" "$1" | xargs -d "\n" timeout -s KILL "$6"' \
     sh "$launch" "$addresses" "$logs" "$data_dir" "$wal_dir" "$trial_seconds" \
     "$(observe cat /proc/sys/net/ipv4/ip_nonlocal_bind)" 2>&1) || code=$?
+  case $said in *'cannot access data directory'*) exit 0 ;; esac
   complaint=$(printf '%s\n' "$said" | etcd_complaint)
   case $said in
-    *'cannot access data directory'*) ;;
     *'trial begins')
       printf '%s\n' "$options" | grep -q '^log-output' || fail_unknown "$program printed nothing in a trial start."
       not_verified "etcd logs elsewhere, so the result of a trial start is not known."

@@ -4,13 +4,18 @@
 # shellcheck shell=sh disable=SC2154,SC2015 # settings are variables
 
 # etcd reads initial-advertise-peer-urls only at its first start, so what etcd_read_members has found comes first.
-etcd_own_url() {
+etcd_own_url() { etcd_lookup_own_url && printf '%s\n' "$value"; }
+
+etcd_lookup_own_url() {
   etcd_lookup initial-advertise-peer-urls http://localhost:2380
-  printf '%s\n' "${own_url:-${value%%,*}}"
+  value=${own_url:-${value%%,*}}
 }
 
 # URL OPTION… With automatic TLS, the members do not verify each other.
-etcd_peer() (
+etcd_peer() (etcd_exec_peer "$@")
+
+# The same in place of the calling shell.
+etcd_exec_peer() {
   url=$1 cert='' key='' ca=''
   shift
   case $url in
@@ -23,12 +28,12 @@ etcd_peer() (
   esac
   exec curl -q -fgsS --http1.1 -m "${peer_seconds:-2}" --connect-timeout 2 --noproxy '*' ${ca:+--cacert "$ca"} \
     ${cert:+--cert "$cert" --key "$key"} "$@" --url "$url"
-)
+}
 
 # Turns a member list in JSON into lines: ID voter|learner PEER-URL CLIENT-URL NAME. A member that has never run
 # lacks the last two.
 etcd_member_lines() {
-  json_flatten |
+  exec_json_flatten |
     awk '{ sub(/^members\./, ""); at = index($0, "="); is[tolower(substr($0, 1, at - 1))] = substr($0, at + 1) }
     END {
       for (n = 0; (n ".id") in is; n++)
@@ -40,47 +45,84 @@ etcd_member_lines() {
 
 # Sets $member_lines, and $own_url to the peer URL that the cluster has registered for this member.
 # Needs etcd_read_process.
-etcd_read_members() {
+etcd_read_members() { read_once 'member_lines own_url' etcd_ask_members "$pid" "${unit:-}" "$endpoint"; }
+
+etcd_ask_members() {
   own_url=''
-  member_lines=$(etcd_peer "$(etcd_own_url)/members" 2>/dev/null | etcd_member_lines) ||
+  etcd_lookup_own_url
+  member_lines=$(etcd_exec_peer "$value/members" 2>/dev/null | etcd_member_lines) ||
     member_lines=$(etcd_members 2>/dev/null | etcd_member_lines) ||
     member_lines=$(etcd_peer "$(etcd_urls listen-peer-urls | head -n 1)/members" 2>/dev/null | etcd_member_lines) ||
     return
-  own_url=$(printf '%s\n' "$member_lines" | name=$(etcd_option name default) awk '
-    { url = $3; sub(/^[^ ]* [^ ]* [^ ]* [^ ]* /, "") }
-    $0 == ENVIRON["name"] { found++; own = url }
-    END { if (found == 1) print own }')
+  etcd_lookup name default
+  q_named=0
+  each_line "$member_lines" etcd_note_own_url
+  [ "$q_named" = 1 ] || own_url=''
+}
+
+# LINE of a member, if its name is $value.
+etcd_note_own_url() {
+  q_rest=${1#* * }
+  [ "${q_rest#* * }" != "$value" ] || own_url=${q_rest%% *} q_named=$((q_named + 1))
 }
 
 # Prints the peer URLs of the other voters. Needs etcd_read_members.
-etcd_other_urls() {
-  printf '%s\n' "$member_lines" | awk -v own="$(etcd_own_url)" '$2 == "voter" && $3 != own { print $3 }'
+etcd_other_urls() { etcd_lookup_own_url && each_line "$member_lines" etcd_print_other_url; }
+
+etcd_print_other_url() {
+  q_rest=${1#* }
+  case $q_rest in "voter $value "*) ;; voter*) q_rest=${q_rest#* } && printf '%s\n' "${q_rest%% *}" ;; esac
 }
 
-etcd_url_host() { printf '%s\n' "$1" | sed 's|^[a-z]*://||; s/:[0-9]*$//; s/[][]//g'; }
-etcd_addresses() {
-  for name; do
-    printf '%s\n' "$name"
-    getent ahosts "$name" | cut -d ' ' -f 1
-  done
+# URL. Sets $q_url_host.
+etcd_read_host() {
+  q_url_host=${1#*://}
+  case ${q_url_host##*:} in *[!0-9]*) ;; *) q_url_host=${q_url_host%:*} ;; esac
+  q_url_host=${q_url_host#\[}
+  q_url_host=${q_url_host%\]}
+}
+
+etcd_url_host() { etcd_read_host "$1" && printf '%s\n' "$q_url_host"; }
+
+# NAME. Sets $q_addresses to it and its addresses, between spaces.
+etcd_read_addresses() {
+  read_once q_output read_output getent ahosts "$1" || true
+  q_addresses=" $1 "
+  each_line "$q_output" etcd_note_address
+}
+etcd_note_address() { q_addresses="$q_addresses${1%% *} "; }
+
+# shellcheck disable=SC2086 # addresses
+etcd_addresses() { for name; do etcd_read_addresses "$name" && printf '%s\n' $q_addresses; done; }
+
+# URL ADDRESS… Succeeds if one of these is its host.
+etcd_url_has_address() {
+  etcd_read_host "$1"
+  etcd_read_addresses "$q_url_host"
+  shift
+  for q_address; do case $q_addresses in *" $q_address "*) return 0 ;; esac done
+  return 1
 }
 
 # URL. Succeeds if one of the host's own addresses is in it.
 etcd_is_local() {
-  observe ip -o address | awk '{ sub(/\/.*/, "", $4); print $4 }' |
-    grep -qxF "$(etcd_addresses "$(etcd_url_host "$1")")"
+  # shellcheck disable=SC2086 # addresses
+  read_host_addresses && etcd_url_has_address "$1" $q_host_addresses
 }
 
 # URL. Succeeds if a call to it would arrive at one of listen-peer-urls.
 etcd_listens_at() (
   set -f
-  for listener in $(etcd_option listen-peer-urls http://localhost:2380 | tr , ' '); do
+  etcd_lookup listen-peer-urls http://localhost:2380
+  IFS=$IFS,
+  for listener in $value; do
     listener=${listener%/}
     [ "${listener%%:*}:${listener##*:}" = "${1%%:*}:${1##*:}" ] || continue
-    host=$(etcd_url_host "$listener")
-    case $host in
+    etcd_read_host "$listener"
+    # shellcheck disable=SC2086 # addresses
+    case $q_url_host in
       '' | 0.0.0.0 | ::) ! have ip || etcd_is_local "$1" ;;
-      *) etcd_addresses "$host" | grep -qxF "$(etcd_addresses "$(etcd_url_host "$1")")" ;;
+      *) etcd_read_addresses "$q_url_host" && etcd_url_has_address "$1" $q_addresses ;;
     esac && exit
   done
   exit 1
@@ -88,7 +130,7 @@ etcd_listens_at() (
 
 # URL [REVISION]. Prints the current revision, the compacted one, and the hash of the history from there to REVISION.
 etcd_hash() {
-  etcd_peer "$1/members/hashkv" -X GET -d "{\"revision\": ${2:-0}}" 2>/dev/null |
+  etcd_exec_peer "$1/members/hashkv" -X GET -d "{\"revision\": ${2:-0}}" 2>/dev/null |
     awk -F '[{}":, ]+' '{ for (n = 1; n < NF; n++) is[$n] = $(n + 1) }
     END {
       if (!("hash" in is)) exit 1
@@ -166,7 +208,7 @@ etcd_check_peers() (
   set -f
   reached=''
   for url in $urls; do
-    code=0 error=$(etcd_peer "$url/version" 2>&1) || code=$?
+    code=0 error=$(etcd_exec_peer "$url/version" 2>&1) || code=$?
     case $code in
       0) reached=${error:+yes} ;;
       35 | 51 | 52 | 55 | 56 | 60)

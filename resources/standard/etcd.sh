@@ -89,30 +89,30 @@ etcd_health() { etcd_http /health "$@"; }
 
 # The same program also serves as a proxy. In the service $unit, it may have any name.
 # A caller that knows the member's process names it in $etcd_process.
-etcd_pid() (
-  if [ -n "${etcd_process:-}" ]; then
-    echo "$etcd_process"
-    exit
+etcd_pid() { etcd_read_pid && echo "$q_etcd"; }
+
+# The same in $q_etcd.
+etcd_read_pid() {
+  q_etcd=${etcd_process:-}
+  [ -z "$q_etcd" ] || return 0
+  read_once q_etcd etcd_find_pid "${unit:-}" || return
+  [ -d "/proc/$q_etcd" ] || etcd_find_pid
+}
+
+etcd_find_pid() {
+  if [ -n "${unit:-}" ] && service_lookup MainPID && read -r q_line 2>/dev/null <"/proc/$q_property/comm" &&
+    [ "$q_line" = etcd ]; then
+    q_etcd=$q_property
+    return
   fi
-  for source in unit_recall service_lookup; do
-    if [ -n "${unit:-}" ] && "$source" MainPID "$unit" && read -r name 2>/dev/null <"/proc/$q_property/comm" &&
-      [ "$name" = etcd ]; then
-      echo "$q_property"
-      exit
-    fi
+  for q_etcd in $(process_print_list etcd); do
+    process_read_command "$q_etcd"
+    cut_first_line "$q_arguments"
+    case $q_first_line in grpc-proxy | gateway) ;; *) return 0 ;; esac
   done
-  for pid in $(process_list etcd); do
-    cut_first_line "$(process_arguments "$pid")"
-    case $q_first_line in
-      grpc-proxy | gateway) ;;
-      *)
-        echo "$pid"
-        exit
-        ;;
-    esac
-  done
-  [ -n "${unit:-}" ] && [ "$(service_property ActiveState)" = active ] && service_pid "$unit"
-)
+  q_etcd=''
+  [ -n "${unit:-}" ] && service_is_active && service_read_pid && q_etcd=$q_property
+}
 
 # Under systemd, a member that has not yet joined its cluster is still starting.
 etcd_is_up() { if [ -n "${unit:-}" ]; then service_is_active; else etcd_pid >/dev/null; fi; }
@@ -124,8 +124,9 @@ etcd_unanswered() {
 }
 
 # ENVIRONMENT ARGUMENTS. Prints FLAG=VALUE lines, of which the last one counts.
+# It replaces the calling shell, so it belongs in a substitution.
 etcd_given() {
-  awk -F = '!flags && $0 == "--" { flags = 1; next }
+  exec awk -F = '!flags && $0 == "--" { flags = 1; next }
     !flags {
       if (sub(/^ETCD_/, "")) { key = tolower($1); gsub(/_/, "-", key); print key substr($0, length(key) + 1) }
       next
@@ -142,22 +143,19 @@ etcd_file_options() {
   yaml_flatten <"$1" | sed 's/^client-transport-security\.//; s/^peer-transport-security\./peer-/'
 }
 
-# PID. Prints FLAG=VALUE lines, and changes $options. With a configuration file, etcd ignores its flags and variables.
-etcd_options() {
-  options=$(etcd_given "$(process_environment "$1")" "$(process_arguments "$1")")
+# PID. Sets $options to FLAG=VALUE lines. With a configuration file, etcd ignores its flags and variables.
+etcd_read_options() {
+  process_read_environment "$1"
+  process_read_command "$1"
+  options=$(etcd_given "$q_environment" "$q_arguments") || true
   etcd_lookup config-file
-  if [ -n "$value" ]; then etcd_file_options "$(process_path "$1" "$value")"; else printf '%s\n' "$options"; fi
+  [ -z "$value" ] || options=$(etcd_file_options "$(process_path "$1" "$value")")
 }
 
 # FLAG [DEFAULT]. These need $pid, its $options and its $container.
 etcd_lookup() {
-  value=''
-  while IFS= read -r q_line; do
-    case $q_line in "$1="*) value=${q_line#*=} ;; esac
-  done <<LINES
-$options
-LINES
-  value=${value:-${2:-}}
+  read_value "$1" "$options"
+  value=${q_value:-${2:-}}
 }
 
 etcd_option() {
@@ -188,14 +186,21 @@ etcd_lookup_urls() {
   # shellcheck disable=SC3013 # dash, bash and BusyBox have it
   [ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] ||
     q_own=$(awk '/32 host/ && last !~ /^127/ { print last; exit } { last = $2 }' "/proc/$pid/net/fib_trie") || true
-  value=$(urls=$value awk -v own="//$q_own:" 'BEGIN {
-    count = split(ENVIRON["urls"], urls, /[, ]/)
-    for (i = 1; i <= count; i++) {
-      if ((url = urls[i]) !~ /^https?:/) continue
-      sub(/\/$/, "", url); sub(/\/\/(0\.0\.0\.0|\[::\])?:/, own, url)
-      if (index(url, own)) print url; else rest = rest url "\n"
-    }
-    printf "%s", rest }')
+  q_rest=$value, q_loopback='' q_others=''
+  while [ -n "$q_rest" ]; do
+    etcd_note_url "${q_rest%%[, ]*}"
+    q_rest=${q_rest#*[, ]}
+  done
+  value=$q_loopback$q_others
+  value=${value%?}
+}
+
+etcd_note_url() {
+  case $1 in http:* | https:*) q_url=${1%/} ;; *) return 0 ;; esac
+  case $q_url in *://0.0.0.0:* | *'://[::]:'* | *://:*) q_url=${q_url%%:*}://$q_own:${q_url##*:} ;; esac
+  q_url="$q_url
+"
+  case $q_url in *"//$q_own:"*) q_loopback=$q_loopback$q_url ;; *) q_others=$q_others$q_url ;; esac
 }
 
 etcd_urls() {
@@ -349,22 +354,24 @@ etcd_certificates() {
 etcd_roles() { etcd_ask auth/role/list role list; }
 etcd_roles_by_certificate() (etcd_password='' etcd_roles)
 
+etcd_is_learner() { case $1 in *'"isLearner":true'* | *'"isLearner": true'*) ;; *) false ;; esac }
+
 # PID. Prints NAME=VALUE lines: the facts of the process, the settings, the certificates, and why a snapshot would fail.
 # It changes the settings, so it needs the subshell of process_examine.
 etcd_facts() {
   pid=$1
-  process_facts "$pid"
-  process_read_container "$pid"
-  options=$(etcd_options "$pid") container=$q_container
+  process_print_facts "$pid"
+  etcd_read_options "$pid"
   set -f
   # An image's programs are not run on the host.
-  [ -n "${etcdctl:-}$container" ] || etcdctl=$(program_beside "$(process_program "$pid")" etcdctl)
+  [ -n "${etcdctl:-}$container" ] || etcdctl=$(program_beside "$path" etcdctl)
   etcd_lookup_urls listen-client-http-urls
   cut_first_line "$value"
   http_endpoint=${http_endpoint:-$q_first_line}
   have curl || echo missing=curl
   if etcd_connect; then
-    if etcd_status 2>/dev/null | grep -q '"isLearner": *true'; then
+    status=$(etcd_status 2>/dev/null) || true
+    if etcd_is_learner "$status"; then
       echo kind=learner
     elif ! error=$(etcd_roles_by_certificate 2>&1); then
       { etcd_denied "$error" && { etcd_try_identities etcd_roles_by_certificate || error=$(etcd_roles 2>&1); }; } ||
@@ -380,6 +387,4 @@ etcd_facts() {
 }
 
 # Prints nothing if no member runs.
-etcd_find() (
-  pid=$(etcd_pid) && process_examine "$pid" etcd_facts || exit 0
-)
+etcd_find() { etcd_read_pid && process_examine "$q_etcd" etcd_facts || true; }

@@ -4,7 +4,7 @@
 
 # PATH…
 hooks_are_protected() (
-  [ "$(id -u)" = 0 ] || die "Hooks run as root, but this system definition does not use sudo."
+  is_root || die "Hooks run as root, but this system definition does not use sudo."
   for path; do
     owner=$(path_owner "$path") || exit
     [ "$owner" = 0 ] ||

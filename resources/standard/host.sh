@@ -5,13 +5,27 @@
 has_systemd() { [ -d /run/systemd/system ]; }
 is_occasion() { case " ${occasions-} " in *" $1 "*) ;; *) return 1 ;; esac }
 
+# Sets $q_host_addresses to the host's IP addresses, and $q_outer_addresses to those other than its loopback addresses.
+read_host_addresses() {
+  q_host_addresses='' q_outer_addresses=''
+  read_once q_observed read_observed ip -o address && each_line "$q_observed" note_host_address
+}
+
+note_host_address() {
+  q_address=${1#* * } # without the number and the name of the interface
+  q_address=${q_address#*inet* }
+  q_address=${q_address%%[/ ]*}
+  q_host_addresses="$q_host_addresses $q_address"
+  case $1 in *': lo '*' scope host '*) ;; *) q_outer_addresses="$q_outer_addresses $q_address" ;; esac
+}
+
 # Prints "tcp/PORT SERVICE" for each listening socket, except on ports that the kernel chose, of pods, and of
 # SSH forwardings.
 host_ports() (
-  ephemeral_min=32768
-  sockets=$(observe ss -lntup) || exit
-  echo "$sockets" | awk -v usual="$ephemeral_min" -v range="$(observe cat /proc/sys/net/ipv4/ip_local_port_range)" '
-    BEGIN { split(range, limit) }
+  ephemeral_min=32768 range_file=/proc/sys/net/ipv4/ip_local_port_range
+  read_observed ss -lntup || exit
+  printf '%s\n' "$q_observed" | awk -v usual="$ephemeral_min" -v file="$range_file" '
+    BEGIN { if ((getline range <file) <= 0 || split(range, limit) != 2) exit 1 }
     $1 == "tcp" || $1 == "udp" {
       port = $5; sub(/.*:/, "", port); port += 0; group = ""
       if (port >= limit[1] && port <= limit[2] && ($1 == "udp" || port >= usual)) next
@@ -23,21 +37,22 @@ host_ports() (
       }
       if (group ~ /kubepods/ || (/"sshd/ && (group ~ /user\.slice/ || $5 ~ /^(127\.|\[::1)/))) next
       print $1 "/" port, match(group, /[^\/]*\.service/) ? substr(group, RSTART, RLENGTH) : "-"
-    }'
+    }' || fail_unknown "$range_file cannot be read."
 )
 
 # Prints the services and sockets that run, and the targets that are reached.
-running_units() (
-  listed=$(observe systemctl list-units --all --full --plain --no-legend --type=service,socket,target) || exit
-  printf '%s\n' "$listed" | awk '$1 !~ /\./ { sub(/[^ ]+/, "") } $4 ~ /^(running|listening|reload|active)/ { print $1 }'
-)
+running_units() {
+  read_observed systemctl list-units --all --full --plain --no-legend --type=service,socket,target || return
+  printf '%s\n' "$q_observed" |
+    awk '$1 !~ /\./ { sub(/[^ ]+/, "") } $4 ~ /^(running|listening|reload|active)/ { print $1 }'
+}
 
 # PORTS, as host_ports prints them. Prints "UNIT CLASS STATE" for each running service and socket. The class is boot
 # (starts at boot), manual (does not), or demand (comes and goes by itself). "Enabled" does not decide that; the
 # dependencies do.
 # systemd searches the disk for each unit that it is asked about, so the others are fetched only if a class
-# depends on them.
-host_units() (
+# depends on them. It belongs in a substitution.
+host_units() {
   wanted=$(running_units) || exit
   goal=$(systemctl get-default) || true
   units='' classes=''
@@ -48,21 +63,25 @@ host_units() (
         -p Id,Names,LoadState,SubState,UnitFileState,FragmentPath,DropInPaths,BusName,RuntimeMaxUSec \
         -p WantedBy,RequiredBy,BoundBy,UpheldBy,TriggeredBy,ActiveEnterTimestampMonotonic -- $wanted) || exit
     classes=$(classify_units "$1" "$units" "$goal")
-    wanted=$(printf '%s\n' "$classes" | sed -n 's/^? //p')
+    wanted=''
+    each_line "$classes" note_wanted_unit
   done
-  printf '%s\n' "$classes"
-)
+  printf '%s\n' "$classes" | sort
+}
+note_wanted_unit() { case $1 in '? '*) wanted="$wanted ${1#? }" ;; esac }
 
 # PORTS PROPERTIES DEFAULT-TARGET. Prints the lines of host_units, and "? UNIT" for each unit that could change them.
-classify_units() (
+# It belongs in a substitution.
+classify_units() {
   short_lived_seconds=600
+  IFS=. read -r now _ </proc/uptime || fail_unknown "/proc/uptime cannot be read."
   {
-    echo "$1" | sed 's/.* /Listens=/'
+    each_line "$1" print_listener
     printf 'Link=%s\n' /etc/systemd/system/*.target.*/* /lib/systemd/system/*.target.*/* \
       /usr/lib/systemd/system/*.target.*/* /run/systemd/generator*/*.target.*/* /usr/share/dbus-1/system-services/*
     printf '%s\n\n' "$2"
   } |
-    awk -v goal="$3" -v own="${unit-}" -v now="$(observe cut -d . -f 1 /proc/uptime)" -v short="$short_lived_seconds" '
+    awk -v goal="$3" -v own="${unit-}" -v now="$now" -v short="$short_lived_seconds" '
     function spread(kind,  more, id, n, by) {
       do {
         more = 0
@@ -103,39 +122,52 @@ classify_units() (
       for (id in called) if ((id in runs) && !(id in class)) class[id] = "demand"
       spread("demand")
       for (id in runs) print id, (id in passing) ? "demand" : (id in class) ? class[id] : "manual", state[id]
-    }' | sort
-)
+    }'
+}
+print_listener() { printf 'Listens=%s\n' "${1##* }"; }
 
 # Prints "TYPE FOLDER" for each mount, except those of the kernel, containers, sessions and the automounter.
-host_mounts() (
-  mounts=$(observe findmnt -ln -o FSTYPE,TARGET) || exit
-  echo "$mounts" | awk '
+host_mounts() {
+  read_observed findmnt -ln -o FSTYPE,TARGET || return
+  echo "$q_observed" | awk '
     { type = $1; sub(/^[^ ]+ +/, ""); sub(/ +$/, ""); for (at in automatic) if (index($0 "/", at "/") == 1) next }
     type == "autofs" { automatic[$0] }
     type ~ /^(overlay|nsfs|squashfs|rpc_pipefs|ecryptfs|fuse\.(gvfs.*|portal|lxcfs|snapfuse))$/ ||
       /^\/((proc|sys|dev|run|snap)(\/|$)|$|tmp\/)/ { next }
     /\/(docker|containers|containerd|kubelet|lx[cd]|incus|machines|snapd|schroot)\/|\/pods\// { next }
     !seen[$0]++ { print type, $0 }'
-)
+}
+
+# These set $ports, $mounts and $units.
+host_read_ports() { read_once q_output read_output host_ports && ports=$q_output; }
+host_read_mounts() { read_once q_output read_output host_mounts && mounts=$q_output; }
+host_read_units() { read_once units host_classify_units; }
+
+host_classify_units() {
+  have ss && host_read_ports || ports=''
+  units=$(host_units "$ports")
+}
 
 # Prints one item a line. With an argument, it includes the units that come and go.
 host_inventory() (
   has_systemd || not_verified "This host does not run systemd."
   have ss || not_verified "Not installed: ss."
-  ports=$(host_ports) && mounts=$(host_mounts) || exit
-  if [ $# = 0 ]; then units=$(host_units "$ports"); else units=$(running_units | grep -v '\.target$'); fi ||
+  host_read_ports && host_read_mounts || exit
+  if [ $# = 0 ]; then host_read_units; else units=$(running_units | grep -v '\.target$'); fi ||
     fail_unknown "systemd did not list its units."
   printf '%s\n' "$units" "$ports" | awk -v own="${unit-}" -v compares="${compare_own_ports-}" '
     BEGIN { sub(/\.service$/, "", own); seen[own ".socket"] = 1 } # the service may open its ports itself instead
     $2 == own ".service" && compares == "false" { next }
     $2 == "demand" { passing[$1]; next } NF && !($2 in passing) && !seen[$1]++ { print $1 }'
-  echo "$mounts" | cut -d ' ' -f 2-
+  each_line "$mounts" print_mount_point
 )
+print_mount_point() { printf '%s\n' "${1#* }"; }
 
 # NAME… These services are started by a later step.
 check_boot_services() (
   has_systemd || not_verified "This host does not run systemd."
-  units=$(host_units "$(! have ss || host_ports)") || fail_unknown "systemd did not list its units."
+  host_read_units || fail_unknown "systemd did not list its units."
+  case $units in *' manual '*) ;; *) exit 0 ;; esac
   lost=$(echo "$units" | awk -v later=" $* " '
     { name = id = $1; sub(/\.service$/, "", name) }
     $2 == "manual" && !index(later, " " name " ") && !index(later, " " id " ") {
@@ -145,29 +177,35 @@ check_boot_services() (
   [ -z "$lost" ] || die "Running, but would not start at boot: ${lost%, }."
 )
 
+# LINE of host_mounts. $booted is when the boot ended.
+print_unless_mounted_at_boot() {
+  at=${1#* }
+  case ${1%% *} in zfs | autofs) return 0 ;; esac
+  if options=$(findmnt -sn -o OPTIONS -M "$at"); then
+    case ,$options, in *,noauto,*) ;; *) return 0 ;; esac
+  fi
+  service_read_properties UnitFileState,RequiredBy,WantedBy,ActiveEnterTimestampMonotonic "$at" || true
+  read_value UnitFileState "$q_properties" && state=$q_value
+  read_value RequiredBy "$q_properties"
+  case $state:$q_value in enabled:* | static:?* | disabled:?*) return 0 ;; esac
+  read_value WantedBy "$q_properties"
+  case $state:$q_value in
+    static:*.target*) return 0 ;; # such as /tmp on Debian 13
+    disabled:*) ;;
+    *) read_value ActiveEnterTimestampMonotonic "$q_properties" && [ "$q_value" -gt "$booted" ] || return 0 ;;
+  esac
+  printf '%s, ' "$at"
+}
+
 # What was mounted during the boot will be mounted again, unless fstab has changed since then.
 check_boot_mounts() (
   has_systemd || not_verified "This host does not run systemd."
-  mounts=$(host_mounts) || exit
+  host_read_mounts || exit
   stage=multi-user.target
   [ -z "$(find /etc/fstab -newer /run/systemd/inaccessible 2>/dev/null)" ] || stage=systemd-journald.socket
-  booted=$(service_property ActiveEnterTimestampMonotonic "$stage")
-  lost=$(echo "$mounts" | while read -r type at; do
-    case $type in '' | zfs | autofs) continue ;; esac
-    if options=$(findmnt -sn -o OPTIONS -M "$at"); then
-      case ,$options, in *,noauto,*) ;; *) continue ;; esac
-    fi
-    name=$(observe systemd-escape -p --suffix=mount "$at")
-    case $(service_property UnitFileState "$name"):$(service_property RequiredBy "$name") in
-      enabled:* | static:?* | disabled:?*) continue ;;
-    esac
-    case $(service_property UnitFileState "$name"):$(service_property WantedBy "$name") in
-      static:*.target*) continue ;; # such as /tmp on Debian 13
-      disabled:*) ;;
-      *) [ "$(service_property ActiveEnterTimestampMonotonic "$name")" -gt "$booted" ] || continue ;;
-    esac
-    printf '%s, ' "$at"
-  done)
+  service_lookup ActiveEnterTimestampMonotonic "$stage"
+  booted=$q_property
+  lost=$(each_line "$mounts" print_unless_mounted_at_boot)
   absent=$(findmnt -sln -o SOURCE,OPTIONS,FSTYPE,TARGET | while read -r source options type at; do
     case ,$options,$type,$at, in
       *,noauto,* | *,x-systemd.automount,* | *,swap,* | *,/,) continue ;;
@@ -185,8 +223,8 @@ check_boot_mounts() (
 
 check_packages() (
   if [ "${installed_by-}" = deb ] || { [ "${installed_by-}" != rpm ] && [ -s /var/lib/dpkg/status ]; }; then
-    all=$(observe dpkg-query --show --showformat '${Package} ${Status}\n') || exit
-    broken=$(echo "$all" | awk '$3 != "ok" || $4 ~ /^half|unpacked/ { print $1 " is " $4 }')
+    read_observed dpkg-query --show --showformat '${Package} ${Status}\n' || exit
+    broken=$(echo "$q_observed" | awk '$3 != "ok" || $4 ~ /^half|unpacked/ { print $1 " is " $4 }')
   elif [ "${installed_by-}" = rpm ] || have rpm; then
     all=$(observe rpm -qa --qf '%{NAME} %{ARCH}\n') || exit
     broken=$(echo "$all" | awk '!/kernel|kmod|-kmp|^gpg-pubkey/ && seen[$0]++ == 1 { print $1 " is installed twice" }')
@@ -207,13 +245,18 @@ check_packages() (
 )
 
 # Prints the folders in which the service has files open for writing.
-service_folders() (
+# It belongs in a substitution.
+service_folders() {
   processes_max=50
-  [ -n "${unit-}" ] && group=$(service_property ControlGroup | grep .) || exit 0
-  grep -lsF ":$group" /proc/[0-9]*/cgroup | cut -d / -f 3 | sort -n | head -n "$processes_max" | while read -r pid; do
-    find "/proc/$pid/fd" -type l -perm -200 -lname '/*' -printf '%l\n' 2>/dev/null || true
-  done | sed -E '/^\/(dev|proc|sys)\/| \(deleted\)$/d; s|/[^/]*$||' | sort -u
-)
+  [ -n "${unit-}" ] && service_lookup ControlGroup && [ -n "$q_property" ] || return 0
+  set --
+  for file in $(grep -lsF ":$q_property" /proc/[0-9]*/cgroup | sort -t / -k 3,3n); do
+    [ $# -ge "$processes_max" ] || set -- "$@" "${file%/*}/fd"
+  done
+  [ $# -gt 0 ] || return 0
+  find "$@" -type l -perm -200 -lname '/*' -printf '%l\n' 2>/dev/null |
+    awk '!/^\/(dev|proc|sys)\/| \(deleted\)$/ { sub(/\/[^\/]*$/, ""); if (!seen[$0]++) print }'
+}
 
 # A small file system, such as /run or /boot, is full only if it is also nearly used up.
 # The minimum leaves room for one of etcd's log files, which have 64 MB.
@@ -222,11 +265,12 @@ check_space() (
   if is_occasion install && [ -f "${package-}" ] && [ -f "${program-}" ]; then
     need_space "$(dirname "$(readlink -f "$program")")" $((installed_ratio * $(wc -c <"$package")))
   fi
-  {
-    service_folders
+  folders=$(
+    service_folders || true
     existing_path "$QUORATE_DIR"
     ! is_occasion patch-os || printf '%s\n' /usr /boot /var/cache
-  } | tr '\n' '\0' | { xargs -0 stat -fc '%S %a %b %c %d %i %n' 2>/dev/null || true; } |
+  )
+  printf '%s\n' "$folders" | xargs -d '\n' stat -fc '%S %a %b %c %d %i %n' 2>/dev/null |
     awk -v bytes="$free_bytes_min" -v percent="$used_percent_max" -v inodes="$free_inodes_min" '
       seen[$3 " " $6]++ { next }
       { at = substr($0, index($0, "/")) }
@@ -272,6 +316,6 @@ check_tools() (
 check_no_validator() { not_verified "The system definition has no check of the configuration."; }
 
 check_files() (
-  if [ $# = 0 ] || [ "$(id -u)" != 0 ]; then not_applicable; fi
+  if [ $# = 0 ] || ! is_root; then not_applicable; fi
   for file; do [ -s "$file" ] || die "$file is missing or empty."; done
 )

@@ -2,13 +2,17 @@
 # The packages that belong together: a patch holds them back, and an upgrade moves them.
 # shellcheck shell=sh disable=SC2154,SC2015,SC2016,SC2046,SC2086 # settings are variables; lists are split on purpose
 
-# PATTERN… Prints "NAME VERSION" for the installed packages that are built from the same source as these.
-package_siblings() {
-  if [ "$(package_manager)" = apt ]; then
+package_sources() {
+  if uses_apt; then
     dpkg-query --show --showformat '${Package} ${source:Package} ${Version}\n'
   else
     rpm -qa --qf '%{NAME} %{SOURCERPM} %{VERSION}\n'
-  fi | patterns="$*" awk '
+  fi
+}
+
+# PATTERN… Prints "NAME VERSION" for the installed packages that are built from the same source as these.
+package_siblings() {
+  print_once package_sources "${installed_by-}" | patterns="$*" awk '
     BEGIN {
       $0 = ENVIRON["patterns"]
       gsub(/[^-A-Za-z0-9_* \t\n]/, ".")
@@ -24,13 +28,13 @@ package_siblings() {
 # [UNIT]. Prints "deb NAME" or "rpm NAME" for the package that contains its file, even if a copy in /etc hides that.
 unit_owner() (
   [ -n "${1:-${unit-}}" ] || exit
-  files=$(service_property FragmentPath,SourcePath "$@" 2>/dev/null) || exit
+  files=$(service_property FragmentPath,SourcePath "${1:-$unit}" 2>/dev/null) || exit
   set --
   for file in $files; do
     set -- "$@" "$file" "/lib/systemd/system/${file##*/}" "/usr/lib/systemd/system/${file##*/}"
   done
   [ $# -gt 0 ] || exit
-  if [ "$(package_manager)" = apt ]; then
+  if uses_apt; then
     dpkg-query --search "$@" | sed -n '/diversion /d; s/[:,].*//; s/^/deb /p'
   else
     rpm -qf --qf 'rpm %{NAME}\n' "$@"
@@ -38,31 +42,40 @@ unit_owner() (
 )
 
 # Prints patterns for the packages that belong to the product beside $packages.
-product_companions() { echo "${companion_packages-} $(unit_owner | cut -d ' ' -f 2)"; }
+product_companions() {
+  read_once q_output read_output unit_owner "${unit-}" "${installed_by-}" || q_output=''
+  echo "${companion_packages-} ${q_output#* }"
+}
 
 # NAME… Like package_siblings. The product's main package brings its companions along.
-package_family() (
-  main=${packages-}
-  case " $* " in *" ${main%% *} "*) set -- "$@" "$(product_companions)" ;; esac
+package_family() {
+  q_main_package=${packages-}
+  case " $* " in *" ${q_main_package%% *} "*) set -- "$@" "$(product_companions)" ;; esac
   package_siblings "$@"
-)
+}
 
 # NAME… What a patch holds back: these packages, the product's companions and the packages of other clusters.
 packages_spared() { package_siblings "$@" "$(product_companions)" "${shared_packages-}"; }
 
 # NAME… Prints "NAME SUCCESSOR" for each deb with a series in its name that a package of another name replaces, as
-# mariadb-server replaces mariadb-server-10.6.
-package_successors() (
-  [ "$(package_manager)" = apt ] || exit 0
+# mariadb-server replaces mariadb-server-10.6. It belongs in a substitution.
+package_successors() {
+  uses_apt || exit 0
   for name; do
-    stem=$(printf '%s\n' "$name" | sed -n 's/-[0-9][0-9.]*$//p')
-    [ -n "$stem" ] || continue
-    apt-cache rdepends --no-pre-depends --no-depends --no-recommends --no-suggests --no-conflicts --no-breaks \
-      --no-enhances "$name" | awk -v name="$name" -v stem="$stem" '
-      { other = $1; sub(/^[|]/, "", other); own = other; sub(/-[0-9][0-9.]*$/, "", own) }
-      /^ / && own == stem && other != name && !seen[other]++ { print name, other }'
+    shift
+    case ${name##*-} in "$name" | '' | [!0-9]* | *[!0-9.]*) ;; *) set -- "$@" "$name" ;; esac
   done
-)
+  [ $# -gt 0 ] || exit 0
+  apt-cache rdepends --no-pre-depends --no-depends --no-recommends --no-suggests --no-conflicts --no-breaks \
+    --no-enhances "$@" | awk -v asked=" $* " '
+    function stem(name) { sub(/-[0-9][0-9.]*$/, "", name); return name }
+    /^Reverse Depends/ { next }
+    /^[^ ]/ { name = $1; gsub(/[<>]/, "", name); next }
+    { other = $1; sub(/^[|]/, "", other) }
+    index(asked, " " name " ") && stem(other) == stem(name) && other != name && !seen[name, other]++ {
+      print name, other
+    }'
+}
 
 # VERSION MAIN FAMILY INSTALLED. Prints "NAME FROM TO" for each package that moves when MAIN goes to this version, and
 # "behind=NAME" for each that should, but cannot. A renamed package goes to "-", and its successor comes from "-".
@@ -108,7 +121,7 @@ family_targets() (
 check_companions() (
   [ -n "${companion_packages-}" ] && [ -n "${package_dir-}" ] || not_applicable
   case $installed_by in deb | rpm) ;; *) not_applicable ;; esac
-  installed=$(observe packages_installed) || exit
+  installed=$(observe installed_versions) || exit
   version=$(echo "$installed" | awk -v name="${packages%% *}" '$1 == name { print $2 }')
   behind=$(echo "$installed" | awk -v version="$version" '$2 "" == version { print $1 }' |
     lines_matching "$companion_packages" | grep -vxF "$(staged_names)" | xargs)

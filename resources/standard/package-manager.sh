@@ -2,8 +2,10 @@
 # apt, dnf and zypper, without questions.
 # shellcheck shell=sh disable=SC2154,SC2016,SC2119,SC2120,SC2030,SC2031 # settings are variables
 
+uses_apt() { [ "${installed_by-}" != rpm ] && [ -s /var/lib/dpkg/status ] && have apt-get; }
+
 package_manager() {
-  if [ "${installed_by-}" != rpm ] && [ -s /var/lib/dpkg/status ] && have apt-get; then
+  if uses_apt; then
     echo apt
   elif have dnf; then
     echo dnf
@@ -95,13 +97,7 @@ zypper_run() {
   package_wait && { with_proxy env ZYPP_LOCK_TIMEOUT="${lock_seconds:-300}" zypper -n "$@" || [ $? = 102 ]; }
 }
 
-packages_installed() {
-  if [ "$(package_manager)" = apt ]; then
-    dpkg-query -W -f '${db:Status-Abbrev}${Package}\n' | sed -n 's/^[ih]i //p'
-  else
-    rpm -qa --qf '%{NAME}\n'
-  fi
-}
+packages_installed() { installed_versions | awk '$3 != "partly" { print $1 } END { exit !NR }'; }
 
 # NAME… Installs further packages and what they require. apt may remove nothing for them.
 packages_add() {

@@ -3,22 +3,27 @@
 # shellcheck shell=sh disable=SC2154 # settings are variables
 
 # PATH. Prints "deb NAME" or "rpm NAME". A package may list /bin/x for what is now /usr/bin/x.
-package_owner() (
-  real=$(readlink -f "$1") || exit
-  for path in "$real" "${real#/usr}"; do
-    [ "$path" = "$real" ] || [ "$(readlink -f "$path")" = "$real" ] || continue
-    name=$(dpkg-query --search "$path" 2>/dev/null | sed -n '/diversion /d; /[:,]/ { s/[:,].*//p; q; }')
-    if [ -n "$name" ]; then
-      echo "deb $name"
-      exit
+package_owner() { print_once package_find_owner "$1"; }
+
+package_find_owner() {
+  q_real=$(readlink -f "$1") || return
+  for q_listed in "$q_real" "${q_real#/usr}"; do
+    [ "$q_listed" = "$q_real" ] || [ "$(readlink -f "$q_listed")" = "$q_real" ] || continue
+    { q_owners=$(dpkg-query --search "$q_listed") || true; } 2>/dev/null
+    q_owner=''
+    each_line "$q_owners" note_deb_owner
+    if [ -n "$q_owner" ]; then
+      echo "deb $q_owner"
+      return
     fi
-    if name=$(rpm -qf --qf '%{NAME} ' "$path" 2>/dev/null); then
-      echo "rpm ${name%% *}"
-      exit
+    if q_owner=$(rpm -qf --qf '%{NAME} ' "$q_listed" 2>/dev/null); then
+      echo "rpm ${q_owner%% *}"
+      return
     fi
   done
-  exit 1
-)
+  return 1
+}
+note_deb_owner() { case $1 in *'diversion '*) ;; *[:,]*) q_owner=${q_owner:-${1%%[:,]*}} ;; esac }
 
 # PATH. Prints how the program was installed, a space, and its package.
 program_origin() {
@@ -32,27 +37,36 @@ program_origin() {
   esac
 }
 
-# KIND
-package_is_known() (
-  [ -n "$1" ] ||
-    die "It is not known how the program was installed." \
-      "Start its service, or give the settings program and installed-by."
-)
-
-# KIND PROGRAM. Fails with the reason if such an installation cannot be upgraded.
-package_supports() (
-  package_is_known "$1" || exit
-  [ "$1" != container ] ||
-    die "${2##*/} runs in a container. To upgrade it, change its image with the tool that deployed it."
+# KIND PROGRAM. Sets $q_obstacle to the reason why such an installation cannot be upgraded, or empties it.
+package_read_obstacle() {
+  q_obstacle=''
+  case $1 in
+    rpm) have dnf || have zypper || q_obstacle="Installing rpm files needs dnf or zypper, and this host has neither." ;;
+    tarball) have tar || q_obstacle="Installing a tarball needs tar, which this host lacks." ;;
+  esac
   case " ${package_kinds:-$1} " in
     *" $1 "*) ;;
-    *) die "$2 is a $1 installation, but this system definition installs only: $package_kinds." ;;
+    *) q_obstacle="$2 is a $1 installation, but this system definition installs only: $package_kinds." ;;
   esac
   case $1 in
-    rpm) have dnf || have zypper || die "Installing rpm files needs dnf or zypper, and this host has neither." ;;
-    tarball) have tar || die "Installing a tarball needs tar, which this host lacks." ;;
+    container)
+      q_obstacle="${2##*/} runs in a container. To upgrade it, change its image with the tool that deployed it."
+      ;;
+    '')
+      q_obstacle="It is not known how the program was installed."
+      q_obstacle="$q_obstacle Start its service, or give the settings program and installed-by."
+      ;;
   esac
+}
+
+# KIND PROGRAM. Fails with that reason.
+package_supports() (
+  package_read_obstacle "$@"
+  [ -z "$q_obstacle" ] || die "$q_obstacle"
 )
+
+# KIND
+package_is_known() { [ -n "$1" ] || package_supports '' ''; }
 
 package_accept() (
   package_supports "$installed_by" "$program" || exit

@@ -16,7 +16,7 @@ discover:
     secured: {run: secured_findings, as: pairs}
   finish: |
     if (.settings.program // "") != "" or (.found and $answers.secured.pairs.program == null) then .
-    else reduce ($answers.secured.pairs | to_entries[] | select(.key | gsub("-"; "_") | in($settings))) as $kept (.; .settings[$kept.key] = $kept.value)
+    else reduce ($answers.secured.pairs // {} | to_entries[] | select(.key | gsub("-"; "_") | in($settings))) as $kept (.; .settings[$kept.key] = $kept.value)
     end
 
 preflight:

@@ -13,13 +13,14 @@ process_read_field() {
   q_field=${q_field%%[[:space:]]*}
 }
 
-process_user() {
-  process_read_field "$1" Uid
-  id -nu "$q_field" 2>/dev/null || print_line "$q_field"
-}
-
 process_environment() { tr '\n\0' ' \n' <"/proc/$1/environ"; }
-process_variable() { process_environment "$1" | value_of "$2"; }
+process_read_environment() { { q_environment=$(tr '\n\0' ' \n'); } <"/proc/$1/environ" || q_environment=''; }
+
+process_variable() {
+  process_read_environment "$1"
+  read_value "$2" "$q_environment"
+  printf '%s\n' "$q_value"
+}
 
 process_read_cgroup() {
   q_cgroup=''
@@ -42,16 +43,25 @@ process_executable() {
   print_line "$q_executable"
 }
 
-# PID [COUNT]. The command line, one word a line, without an interpreter, its options, and COUNT further words.
-process_command() {
-  tr '\n\0' ' \n' <"/proc/$1/cmdline" | awk -v count="${2:-0}" '
-    NR == 1 && /(^|[\/-])(python|perl|ruby|node|sh|bash|dash)[0-9.]*$/ { skip = 1; next }
-    skip && /^-/ { next }
-    { skip = 0 }
-    count-- <= 0'
+# Sets $q_called to the first word of its command line, and $q_arguments to the others, one a line. An interpreter and
+# its options are left out.
+process_read_command() {
+  { q_arguments=$(tr '\n\0' ' \n'); } <"/proc/$1/cmdline" || q_arguments=''
+  cut_first_line "$q_arguments"
+  if is_interpreter "${q_first_line##*[/-]}"; then
+    cut_first_line "$q_later_lines"
+    until [ "$q_first_line" = "${q_first_line#-}" ]; do cut_first_line "$q_later_lines"; done
+  fi
+  q_called=$q_first_line q_arguments=$q_later_lines
 }
 
-process_arguments() { process_command "$1" 1; }
+# NAME, which may end with a version.
+is_interpreter() {
+  case ${1#"${1%%[0-9.]*}"} in *[!0-9.]*) return 1 ;; esac
+  case ${1%%[0-9.]*} in python | perl | ruby | node | sh | bash | dash) ;; *) false ;; esac
+}
+
+process_arguments() { process_read_command "$1" && print_line "$q_arguments"; }
 
 # PID OPTION… Prints the last value of an option that has any of these spellings.
 process_option() {
@@ -71,19 +81,21 @@ option_value() {
 }
 
 # The binary or script. If it was started through a link, this is the link.
-process_program() (
+process_program() { process_read_program "$1" && printf '%s\n' "$q_process_program"; }
+
+process_read_program() {
   process_read_executable "$1"
-  binary=$q_executable
-  cut_first_line "$(process_command "$1")"
-  called=$q_first_line
-  case $called in [!/]*) called=$(readlink "/proc/$1/cwd")/${called#./} ;; esac
-  case ${binary##*/} in
-    *python* | perl* | ruby* | node | sh | bash | dash) [ -f "/proc/$1/root$called" ] || called=$binary ;;
-    *) [ "$called" = "$binary" ] || [ "$(readlink -f "$called")" = "$binary" ] || called=$binary ;;
+  process_read_command "$1"
+  case $q_called in [!/]*) q_called=$(readlink "/proc/$1/cwd")/${q_called#./} || true ;; esac
+  case ${q_executable##*/} in
+    *python* | perl* | ruby* | node | sh | bash | dash) [ -f "/proc/$1/root$q_called" ] || q_called=$q_executable ;;
+    *)
+      [ "$q_called" = "$q_executable" ] || [ "$(readlink -f "$q_called")" = "$q_executable" ] || q_called=$q_executable
+      ;;
   esac
-  cut_first_line "$called"
-  printf '%s\n' "$q_first_line"
-)
+  cut_first_line "$q_called"
+  q_process_program=$q_first_line
+}
 
 process_is_in_pod() {
   while read -r q_group; do case $q_group in *kubepods*) return 0 ;; esac done <"/proc/$1/cgroup"
@@ -112,9 +124,8 @@ process_read_path() {
       ;;
   esac
   process_read_container "$1"
-  [ -z "$q_container" ] ||
-    [ "$(stat -Lc %d:%i "$q_path" 2>&1)" = "$(stat -Lc %d:%i "/proc/$1/root$q_path" 2>&1)" ] ||
-    q_path=/proc/$1/root$q_path
+  # shellcheck disable=SC3013 # dash, bash and BusyBox have it
+  [ -z "$q_container" ] || [ "$q_path" -ef "/proc/$1/root$q_path" ] || q_path=/proc/$1/root$q_path
 }
 
 process_path() {
@@ -134,17 +145,17 @@ process_read_service() {
 }
 
 # The service that exists to run it, directly or through a wrapper.
-process_unit() (
+process_unit() { process_read_unit "$1" && print_line "$q_service"; }
+
+# The same in $q_service.
+process_read_unit() {
   process_read_service "$1"
-  [ -n "$q_service" ] || exit 0
-  if service_read_pid "$q_service" && [ "$q_property" != "$1" ]; then
-    case $(process_executable "$q_property") in
-      */sh | */[bd]ash | */su | */sudo | */runuser | "$(process_executable "$1")") ;;
-      *) exit 0 ;;
-    esac
-  fi
-  printf '%s\n' "$q_service"
-)
+  [ -n "$q_service" ] && service_read_pid "$q_service" && [ "$q_property" != "$1" ] || return 0
+  case $(process_executable "$q_property") in
+    */sh | */[bd]ash | */su | */sudo | */runuser | "$(process_executable "$1")") ;;
+    *) q_service='' ;;
+  esac
+}
 
 # 1 for the main process of a service and 2 for another that an administrator started.
 # Fails for one that any user could have started: from a login, from cron, or in a pod without the host's network.
@@ -158,8 +169,9 @@ process_read_rank() {
   [ "$q_container" != pod ] || [ "$(readlink "/proc/$1/ns/net")" = "$(readlink /proc/self/ns/net)" ] || return
   process_read_field "$1" Uid
   q_uid=$q_field
+  process_read_field self Uid
   case $q_uid:$q_cgroup in
-    0:* | "$(id -u)":*) ;;
+    0:* | "$q_field":*) ;;
     */user.slice/*) false ;;
     *.service | *.service/*)
       [ -n "$q_main_pid" ] || return
@@ -170,35 +182,58 @@ process_read_rank() {
   esac
 }
 
-# NAME UNIT-ID. Reads paths in /proc. Prints "RANK START ID" for each process that runs this program.
-process_candidates() {
-  started_field=20 seen=' '
-  while IFS=/ read -r _ _ pid _; do
-    case $seen in *" $pid "*) continue ;; esac
-    seen="$seen$pid "
-    { read -r title <"/proc/$pid/comm" && [ -e "/proc/$pid/exe" ]; } || continue
-    if [ "$title" != "$1" ]; then
-      cut_first_line "$(process_command "$pid")"
-      [ "${q_first_line##*/}" = "$1" ] || continue
-    fi
+# PID NAME. Many command lines mention a name, such as those of the checks, so the cheap test comes first.
+process_runs() {
+  { read -r q_line <"/proc/$1/comm" && [ -e "/proc/$1/exe" ]; } || return
+  [ "$q_line" != "$2" ] || return 0
+  read -r q_line <"/proc/$1/cmdline" || true
+  case $q_line in *"$2"*) ;; *) return 1 ;; esac
+  process_read_command "$1"
+  [ "${q_called##*/}" = "$2" ]
+}
+
+# NAME UNIT-ID. Adds the line "RANK START ID" to $found for each process that runs this program.
+process_add_candidates() {
+  for pid in $(grep -lsF -e "$1" /proc/[0-9]*/cmdline /proc/[0-9]*/comm); do
+    pid=${pid#/proc/}
+    pid=${pid%/*}
+    case $seen in *" $1/$pid "*) continue ;; esac
+    seen="$seen$1/$pid "
+    process_runs "$pid" "$1" || continue
     process_read_service "$pid"
     process_read_container "$pid"
     [ -z "$2" ] || [ "$q_service.service" = "$2" ] || [ -n "$q_container" ] || continue
-    process_read_rank "$pid" || continue
-    echo "$q_rank $(awk -v at="$started_field" '{ sub(/.*\) /, ""); print $at }' "/proc/$pid/stat") $pid"
+    process_read_rank "$pid" && read -r status <"/proc/$pid/stat" || continue
+    # shellcheck disable=SC2086 # numbers
+    process_add_candidate "$pid" ${status##*) }
   done
 }
 
+# PID FIELD… The fields of its stat that follow the name. The twentieth is the time of its start.
+process_add_candidate() {
+  found="$found$q_rank ${21-} $1
+"
+}
+
 # NAME… Prints the IDs of the processes that run such a program, by rank and then by age. $unit limits the search.
-process_list() (
-  only=${unit:+$(systemctl show -p Id --value -- "$unit")} || true
-  for name; do
-    grep -lsF -e "$name" /proc/[0-9]*/cmdline /proc/[0-9]*/comm | process_candidates "$name" "$only"
-  done 2>/dev/null | sort -u -k 1,1n -k 2,2n -k 3,3n | cut -d ' ' -f 3
-)
+process_list() (process_print_list "$@")
+
+# The same for a substitution.
+process_print_list() {
+  IFS=' 
+'
+  set +f
+  only='' found='' seen=' '
+  [ -z "${unit:-}" ] || ! unit_read_settings "$unit" || { read_value Id "$q_settings" && only=$q_value; }
+  for name; do process_add_candidates "$name" "$only"; done 2>/dev/null
+  case $found in
+    *' '*' '*' '*) printf %s "$found" | sort -u -k 1,1n -k 2,2n -k 3,3n | cut -d ' ' -f 3 ;;
+    *) printf %s "${found##* }" ;;
+  esac
+}
 
 process_find() {
-  cut_first_line "$(process_list "$@")"
+  cut_first_line "$(process_print_list "$@")"
   [ -n "$q_first_line" ] && echo "$q_first_line"
 }
 
@@ -248,11 +283,18 @@ product_origin() {
 }
 
 # Prints NAME=VALUE lines for discovery.
-process_facts() (
+process_facts() (process_print_facts "$1")
+
+# The same in the calling shell, in which it leaves the program's $path.
+process_print_facts() {
   process_read_container "$1"
-  path=$(process_program "$1") name=$(process_unit "$1") container=$q_container
+  process_read_program "$1"
+  process_read_unit "$1"
+  path=$q_process_program name=$q_service container=$q_container
   if [ -n "$container" ]; then origin='container '; else origin=$(product_origin "$path"); fi
-  printf '%s\n' "program=$path" "unit=$name" "user=$(process_user "$1")" "container=$container" \
+  process_read_field "$1" Uid
+  { user=$(id -nu "$q_field"); } 2>/dev/null || user=$q_field
+  printf '%s\n' "program=$path" "unit=$name" "user=$user" "container=$container" \
     "installed-by=${origin%% *}" "packages=${origin#* }"
   reason=
   if [ -z "${unit:-$name}" ]; then
@@ -260,12 +302,19 @@ process_facts() (
     reason="$reason If a service controls it, name that in the setting unit."
     printf '%s\n' "cannot-restart=$reason"
   fi
-  refusal=$(package_supports "${installed_by:-${origin%% *}}" "$path" 2>&1) || reason=$refusal
+  package_read_obstacle "${installed_by:-${origin%% *}}" "$path"
+  reason=${q_obstacle:-$reason}
   [ -z "$reason" ] || printf '%s\n' "cannot-install=$reason"
-)
+}
 
 # PID. Prints the processes that it has started.
-process_children() { grep -ls "^PPid:.$1\$" /proc/[0-9]*/status | cut -d / -f 3; }
+process_children() { each_line "$(grep -ls "^PPid:.$1\$" /proc/[0-9]*/status)" process_print_id; }
+
+# PATH of a file in a folder /proc/ID
+process_print_id() {
+  set -- "${1%/*}"
+  echo "${1#/proc/}"
+}
 
 process_tree() {
   echo "$1"

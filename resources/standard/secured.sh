@@ -23,12 +23,13 @@ secured_keep_findings() (
 )
 
 # Prints those of the latest upgrade. $unit limits the search.
-secured_findings() (
+secured_findings() {
+  [ -d "$QUORATE_DIR/secured" ] || return 0
   file=$(find "$QUORATE_DIR/secured/${unit%.service}" -maxdepth 2 -name "findings.${service_units%% *}" \
     -printf '%T@ %p\n' 2>/dev/null |
     sort -rn | sed 's/^[^ ]* //; q')
   [ -z "$file" ] || cat "$file"
-)
+}
 
 # Prints the installed packages, Python distributions or programs that the upgrade may replace.
 secured_names() (

@@ -13,6 +13,12 @@ service_lookup() {
   service_unanswered "$@"
 }
 
+# NAMES [UNIT]. Sets $q_properties to the NAME=VALUE lines of several, which are separated by commas.
+service_read_properties() {
+  q_properties=$(systemctl show -p "$1" -- "${2:-$unit}") && return
+  service_unanswered "$@"
+}
+
 service_unanswered() {
   [ -z "${2:-$unit}" ] || ! has_systemd || note_unknown "systemd did not report $1 of ${2:-$unit}."
   return 1
@@ -149,14 +155,18 @@ give_up() { exit 215; }
 # Fails with the reason if systemd could not start it.
 service_startable() (
   [ -n "${1:-$unit}" ] || not_applicable
-  name=$(unit_setting Id "$@") || exit
-  case $(systemctl is-enabled -- "$name" 2>/dev/null || true):$(unit_setting LoadState "$name") in
+  unit_read_settings "${1:-$unit}" || service_unanswered Id "$@" || exit
+  unit_lookup Id && name=$q_value
+  unit_lookup LoadState
+  { enabled=$(systemctl is-enabled -- "$name") || true; } 2>/dev/null
+  case $enabled:$q_value in
     masked* | *:masked) die "$name is masked." ;;
     *:not-found) die "$name has no unit file." ;;
     *:loaded) ;;
     *) die "The unit file of $name is invalid: $(service_property LoadError "$name" | cut -d '"' -f 2)" ;;
   esac
-  for other in $(unit_setting Requires "$name"); do
+  unit_lookup Requires
+  for other in $q_value; do
     case $other in
       *.service)
         [ "$(service_property LoadState "$other")" = loaded ] ||
@@ -164,26 +174,36 @@ service_startable() (
         ;;
     esac
   done
-  if [ "$(unit_setting NeedDaemonReload "$name")" = yes ] &&
-    ! said=$(cd / && systemd-analyze verify --man=no -- "$name" 2>&1); then
+  unit_lookup NeedDaemonReload
+  if [ "$q_value" = yes ] && ! said=$(cd / && systemd-analyze verify --man=no -- "$name" 2>&1); then
     ! echo "$said" | grep -F "$name" || exit 1
   fi
-  user=$(unit_setting User "$name")
-  case $user:$(unit_setting DynamicUser "$name") in
-    [!0-9:]*:no) id -- "$user" >/dev/null 2>&1 || die "$name runs as the user $user, who does not exist." ;;
+  unit_lookup User && user=$q_value
+  unit_lookup DynamicUser
+  case $user:$q_value in
+    [!0-9:]*:no) read_groups "$user" || die "$name runs as the user $user, who does not exist." ;;
   esac
-  [ -z "$(unit_setting RootDirectory "$name")$(unit_setting RootImage "$name")" ] || exit 0
-  systemctl show -p ExecStartPre,ExecStart,EnvironmentFiles,WorkingDirectory -- "$name" |
-    sed -n 's|^Exec[A-Za-z]*={ path=\(/[^;]*\) ; .*ignore_errors=no.*|-x \1|p
-      s|^EnvironmentFiles*=\([^*?]*\) (ignore_errors=no)|-e \1|p
-      s|^WorkingDirectory=/|-d /|p' |
-    while read -r kind path; do
-      case $path in /run/*) continue ;; "${program-}") ! is_occasion install || continue ;; esac
-      test "$kind" "$path" || [ "$(id -u)" != 0 ] ||
-        die "$name needs $path, which $([ -e "$path" ] && echo cannot be run || echo does not exist)."
-    done || exit
-  unit_check_files "$name"
+  for root in RootDirectory RootImage; do
+    unit_lookup "$root"
+    [ -z "$q_value" ] || exit 0
+  done
+  each_line "$q_settings" service_check_path
+  unit_check_files "${1:-$unit}"
 )
+
+# LINE of unit_read_settings. Ends the script if the service $name needs a file or folder that it cannot use.
+service_check_path() {
+  case $1 in
+    Exec*='{ path=/'*' ; '*ignore_errors=no*) test=-x path=${1#*path=} && path=${path%% ;*} ;;
+    EnvironmentFile*=*[*?]*) return 0 ;;
+    EnvironmentFile*=*' (ignore_errors=no)') test=-e path=${1#*=} && path=${path% (*} ;;
+    WorkingDirectory=/*) test=-d path=${1#*=} ;;
+    *) return 0 ;;
+  esac
+  case $path in /run/*) return 0 ;; "${program-}") ! is_occasion install || return 0 ;; esac
+  test "$test" "$path" || ! is_root ||
+    die "$name needs $path, which $([ -e "$path" ] && echo cannot be run || echo does not exist)."
+}
 
 # Succeeds while it runs or starts, but not between two failed starts.
 service_check() {
@@ -274,14 +294,17 @@ service_restart_after() (
 # child, which may be only a helper until the service has started.
 service_facts() (
   for name; do
-    pid=$(service_pid "$name") || continue
-    case $(service_property ActiveState "$name"):$(process_executable "$pid") in
+    service_read_pid "$name" || continue
+    pid=$q_property
+    service_lookup ActiveState "$name" || true
+    process_read_executable "$pid"
+    case $q_property:$q_executable in
       activating:*/sh | activating:*/[bd]ash) continue ;;
       */sh | */[bd]ash) pid=$(process_children "$pid" | sort -n | head -n 1 | grep . || echo "$pid") ;;
     esac
     # shellcheck disable=SC2034 # product_origin reads it
     q_found_as=$name
-    facts=$(process_examine "$pid" process_facts) || continue
+    facts=$(process_examine "$pid" process_print_facts) || continue
     printf '%s\n' "$facts" | if [ -n "${package_kinds-}" ]; then cat; else grep -v ^cannot-install=; fi
     printf '%s\n' "unit=$name"
     exit

@@ -15,7 +15,12 @@ as_service() {
 }
 
 # as_service|as_unit -r|-w|-x PATH. The shell's own test asks the kernel. That of uutils overlooks further groups.
-has_access() { "$1" sh -c 'test "$@"' sh "$2" "$3"; }
+has_access() {
+  case $1${service_user-}${unit_start-} in
+    as_service) test "$2" "$3" ;;
+    *) "$1" sh -c 'test "$@"' sh "$2" "$3" ;;
+  esac
+}
 
 # FILE…
 need_readable() {
@@ -30,11 +35,14 @@ need_readable() {
 need_certificate() {
   need_readable "$@"
   for q_path; do
-    [ -n "$q_path" ] || continue
-    grep -q 'BEGIN .*CERTIFICATE' "$q_path" || die "$q_path contains no certificate."
-    ! have openssl || [ -n "$(openssl crl2pkcs7 -nocrl -certfile "$q_path" 2>/dev/null)" ] ||
-      die "openssl cannot read a certificate in $q_path."
+    [ -z "$q_path" ] || read_once '' need_intact_certificate "$q_path"
   done
+}
+
+need_intact_certificate() {
+  grep -q 'BEGIN .*CERTIFICATE' "$1" || die "$1 contains no certificate."
+  ! have openssl || [ -n "$(openssl crl2pkcs7 -nocrl -certfile "$1" 2>/dev/null)" ] ||
+    die "openssl cannot read a certificate in $1."
 }
 
 # FILE… Sets $q_public to the last one's public key. That is empty without openssl, or if the key has a passphrase.
@@ -42,12 +50,16 @@ need_key() {
   need_readable "$@"
   q_public=''
   for q_path; do
-    [ -n "$q_path" ] || continue
-    grep -q 'END .*PRIVATE KEY' "$q_path" || die "$q_path contains no private key."
-    have openssl || continue
-    q_public=$(openssl pkey -passin pass: -pubout -in "$q_path" 2>/dev/null) && [ -n "$q_public" ] ||
-      grep -q ENCRYPTED "$q_path" || die "openssl cannot read the key in $q_path."
+    [ -z "$q_path" ] || read_once q_public need_intact_key "$q_path"
   done
+}
+
+need_intact_key() {
+  q_public=''
+  grep -q 'END .*PRIVATE KEY' "$1" || die "$1 contains no private key."
+  have openssl || return 0
+  q_public=$(openssl pkey -passin pass: -pubout -in "$1" 2>/dev/null) && [ -n "$q_public" ] ||
+    grep -q ENCRYPTED "$1" || die "openssl cannot read the key in $1."
 }
 
 # CERTIFICATE [KEY]. By default, the key is in the same file.
@@ -55,12 +67,14 @@ need_key_pair() {
   [ -n "$1" ] || return 0
   need_certificate "$1"
   need_key "${2:-$1}"
-  [ -z "$q_public" ] || [ "$q_public" = "$(openssl x509 -noout -pubkey -in "$1")" ] ||
-    die "The key ${2:-$1} does not match the certificate $1."
+  [ -n "$q_public" ] || return 0
+  read_once q_output read_output openssl x509 -noout -pubkey -in "$1" || true
+  [ "$q_public" = "$q_output" ] || die "The key ${2:-$1} does not match the certificate $1."
 }
 
 # FILE. Prints why the loader rejects it or a library that it needs. The loader runs none of their code.
-loader_complaint() (
+# It belongs in a substitution.
+loader_complaint() {
   code=0
   said=$(as_service env ${library_path:+"LD_LIBRARY_PATH=$library_path"} ldd "$1" 2>&1) || code=$?
   case $code:$said in
@@ -71,15 +85,21 @@ loader_complaint() (
     *'error while loading'*) printf '%s\n' "${said##*libraries: }" ;;
     *) echo "it or one of its libraries is damaged" ;;
   esac
-)
+}
 
 # PID. Prints a $library_path for its plugins, which may rely on the search path of the program that loads them.
 process_library_path() {
   [ -e "/proc/$1/maps" ] || return 0
-  {
-    process_variable "$1" LD_LIBRARY_PATH
-    sed -En 's|^[^/]*(/.*)/[^/]*\.so\.[^/]*$|\1|p' "/proc/$1/maps"
-  } | awk 'NF && !/^(\/usr)?\/lib(64|\/[^\/]*-linux-[^\/]*)?$/ && !seen[$0]++' | paste -sd :
+  process_read_environment "$1"
+  read_value LD_LIBRARY_PATH "$q_environment"
+  given=$q_value awk '
+    function add(folder) {
+      if (folder != "" && folder !~ /^(\/usr)?\/lib(64|\/[^\/]*-linux-[^\/]*)?$/ && !seen[folder]++)
+        path = path ":" folder
+    }
+    BEGIN { add(ENVIRON["given"]) }
+    sub(/^[^\/]*/, "") && sub(/\/[^\/]*\.so\.[^\/]*$/, "") { add($0) }
+    END { print substr(path, 2) }' "/proc/$1/maps" || true
 }
 
 # FILE… For libraries that a configuration names. $library_path has further folders with those that they need.
@@ -112,9 +132,11 @@ need_program() {
     [ -n "$q_program" ] || continue
     [ -e "$q_program" ] || die "The program $q_program does not exist."
     has_access as_service -x "$q_program" || die "The service cannot run $q_program. Check its owner and permissions."
-    case $(head -c 4 "$q_program" | tr -d '\0') in
+    { q_magic=$(head -c 4 "$q_program") || true; } 2>/dev/null # bash warns of null bytes
+    case $q_magic in
       '#!'*)
-        q_shell=$(program_interpreter "$q_program")
+        program_read_interpreter "$q_program"
+        q_shell=$q_interpreter
         case $q_shell in /*) [ -x "$q_shell" ] || die "$q_program needs $q_shell, which cannot be run." ;; esac
         need_shell_syntax "$q_shell" "$q_program"
         ;;

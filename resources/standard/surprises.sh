@@ -50,8 +50,8 @@ check_permanent_firewall() (
       observe_list nft list ruleset "$family" | sed -n "/^table $family $name {/,/^}/p"
     done | nftables_input_rules)
     saved=$(printf '%s\n' "$saved" | nftables_input_rules)
-  elif file=$(grep -ls '^\*filter' /etc/iptables/rules.v4 /etc/sysconfig/iptables | grep -m 1 .) &&
-    have iptables-save; then
+  elif have iptables-save &&
+    file=$(grep -ls '^\*filter' /etc/iptables/rules.v4 /etc/sysconfig/iptables | grep -m 1 .); then
     running=$(observe_list iptables-save -t filter | grep '^-A INPUT .*-j ACCEPT' || true)
     saved=$(sed 's/^\[[0-9:]*\] //' "$file")
   else

@@ -2,16 +2,52 @@
 # Reading JSON and YAML on hosts without jq. Both become lines such as members.0.name=VALUE.
 # shellcheck shell=sh
 
-# TEXT. Sets $q_first_line, without the processes that a pipe to head needs.
+# TEXT. Sets $q_first_line, and $q_later_lines to the rest, without the processes that a pipe to head needs.
 # shellcheck disable=SC2034
 cut_first_line() {
   q_newline='
 '
-  q_first_line=${1%%"$q_newline"*}
+  q_first_line=${1%%"$q_newline"*} q_later_lines=''
+  [ "$q_first_line" = "$1" ] || q_later_lines=${1#*"$q_newline"}
 }
 
 # TEXT. Prints nothing if it is empty.
 print_line() { [ -z "$1" ] || printf '%s\n' "$1"; }
+
+# TEXT FUNCTION. Calls it with each line that is not empty. A pipe would need a subshell, and bash 4 writes a
+# here-document to disk.
+each_line() {
+  q_function=$2 q_separators=$IFS q_options=$- IFS='
+'
+  set -f
+  # shellcheck disable=SC2086 # this splits it
+  set -- $1
+  IFS=$q_separators
+  case $q_options in *f*) ;; *) set +f ;; esac
+  eval "for q_each; do $q_function \"\$q_each\"; done"
+}
+
+# START LINES
+has_line_starting() {
+  q_newline='
+'
+  case $q_newline$2 in *"$q_newline$1"*) ;; *) false ;; esac
+}
+
+# KEY LINES. Sets $q_value as value_of would print it, without a process.
+read_value() {
+  q_value='' q_prefix=$1=
+  ! has_line_starting "$q_prefix" "$2" || each_line "$2" note_value
+}
+note_value() { case $1 in "$q_prefix"*) q_value=${1#"$q_prefix"} ;; esac }
+
+# START LINES. Sets $q_line to the first that starts with this, or fails.
+read_line_starting() {
+  has_line_starting "$@" || return
+  q_later_lines=$2
+  until cut_first_line "$q_later_lines" && has_line_starting "$1" "$q_first_line"; do :; done
+  q_line=$q_first_line
+}
 
 # KEY. Prints its last value among the lines on standard input.
 value_of() {
@@ -20,8 +56,12 @@ value_of() {
 
 # Numbers keep all their digits. Control characters become spaces, so a value cannot forge a line.
 # Fails on truncated input.
-json_flatten() {
-  LC_ALL=C awk '
+json_flatten() (exec_json_flatten)
+
+# The same in place of the calling shell, for a pipeline.
+exec_json_flatten() {
+  export LC_ALL=C
+  exec awk '
     function utf8(c) {
       if (c < 128) return c < 32 ? " " : sprintf("%c", c)
       if (c < 2048) return sprintf("%c%c", 192 + int(c / 64), 128 + c % 64)

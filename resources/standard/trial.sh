@@ -128,6 +128,7 @@ with_files_replaced() (
   pairs=$1
   shift
   [ -n "$pairs" ] || exec "$@"
+  read_afresh
   unshare --mount true 2>/dev/null || not_verified "This host does not allow a private namespace for a trial."
   exec unshare --mount sh -c '
     printf "%s\n" "$0" | while IFS="|" read -r from to; do mount -n --bind -o ro "$from" "$to" || exit; done || exit 216

@@ -3,32 +3,35 @@
 # With $unit_loaded set, according to what systemd last read of them.
 # shellcheck shell=sh disable=SC2154,SC2119,SC2120 # settings are variables
 
-# Sets $unit_id, $unit_names, $unit_file, $unit_load and $unit_changed with one request.
+# UNIT. Sets $q_settings to how systemd has it configured. Its state is left out, because a check may change that or
+# wait for it.
+unit_read_settings() { read_once q_settings unit_ask_settings "${1%.service}"; }
+
+unit_ask_settings() {
+  q_settings=$(systemctl show -p Id,Names,FragmentPath,SourcePath,LoadState,NeedDaemonReload,Requires,User,DynamicUser \
+    -p RootDirectory,RootImage,ExecStartPre,ExecStart,EnvironmentFiles,WorkingDirectory -- "$1") &&
+    [ -n "$q_settings" ]
+}
+
+# NAME. After unit_read_settings, sets $q_value.
+unit_lookup() { read_value "$1" "$q_settings"; }
+
+# Sets $unit_id, $unit_names, $unit_file, $unit_load and $unit_changed.
 # shellcheck disable=SC2034
 unit_identify() {
-  unit_id='' unit_names='' unit_file='' unit_load='' unit_changed=''
-  if unit_recall Id "$unit"; then
-    q_properties=${q_saved_properties-}
-  else
-    q_properties=$(systemctl show -p Id,Names,FragmentPath,LoadState,NeedDaemonReload -- "$unit") || true
-  fi
-  while IFS='=' read -r q_key q_value; do
-    case $q_key in
-      Id) unit_id=$q_value ;;
-      Names) unit_names=$q_value ;;
-      FragmentPath) unit_file=$q_value ;;
-      LoadState) unit_load=$q_value ;;
-      NeedDaemonReload) unit_changed=$q_value ;;
-    esac
-  done <<LINES
-$q_properties
-LINES
+  q_identified=$unit
+  unit_read_settings "$unit" || service_unanswered Id || true
+  unit_lookup Id && unit_id=$q_value
+  unit_lookup Names && unit_names=$q_value
+  unit_lookup FragmentPath && unit_file=$q_value
+  unit_lookup LoadState && unit_load=$q_value
+  unit_lookup NeedDaemonReload && unit_changed=$q_value
 }
 
 # Prints the unit's file, then its drop-ins in the order in which they apply. systemd lists only those
-# that it has loaded.
-unit_files() (
-  [ -n "${unit_id:-}" ] || unit_identify
+# that it has loaded. It belongs in a pipeline.
+unit_files() {
+  [ "${q_identified-}" = "$unit" ] || unit_identify
   set +f
   if [ -f "/etc/systemd/system/$unit_id" ]; then
     echo "/etc/systemd/system/$unit_id"
@@ -42,11 +45,28 @@ unit_files() (
     done
   done
   [ $# = 0 ] || printf '%s\n' "$@" | LC_ALL=C sort -sut / -k 1,1 | sed 's|^[^/]*||'
-)
+}
 
-# [SECTIONS]. Prints the KEY=VALUE lines of the section Service, or of these, which are separated by |.
-# Specifiers other than those for the unit's and the host's name remain.
-unit_lines() (
+# Prints the KEY=VALUE lines of the section Service. Specifiers other than those for the unit's and the host's name
+# remain.
+unit_lines() (unit_read_text && print_line "$unit_text")
+
+# The same in $unit_text. $unit_conditions has the conditions and assertions of the section Unit.
+unit_read_text() {
+  [ "${q_identified-}" = "$unit" ] || unit_identify
+  read_once 'unit_text unit_conditions' unit_load_text "$unit" "${unit_loaded:-}"
+}
+
+unit_load_text() {
+  unit_conditions=''
+  unit_text=$(unit_print_text) || return
+  while cut_first_line "$unit_text" && has_line_starting '? ' "$q_first_line"; do
+    unit_text=$q_later_lines unit_conditions=$unit_conditions${q_first_line#? }$q_newline
+  done
+}
+
+# The conditions come first, each after a question mark.
+unit_print_text() {
   if [ -n "${unit_loaded:-}" ]; then
     systemctl show \
       -p ExecStart,Environment,EnvironmentFiles,UnsetEnvironment,User,Group,SupplementaryGroups,WorkingDirectory \
@@ -56,9 +76,8 @@ unit_lines() (
         s/^\(EnvironmentFile\)s=\(.*\) (ignore_errors=no)$/\1=\2/'
     exit
   fi
-  [ -n "${unit_id:-}" ] || unit_identify
   # shellcheck disable=SC2016
-  unit_files | xargs -rd '\n' awk -v id="$unit_id" -v host="$(uname -n)" -v wanted="^.(${1:-Service}).\$" '
+  unit_files | xargs -rd '\n' awk -v id="$unit_id" -v host="$(uname -n)" '
     BEGIN {
       is["n"] = id; sub(/\.service$/, "", id); is["N"] = id; split(id, part, "@"); is["p"] = part[1]; is["i"] = part[2]
       is["H"] = host; sub(/\..*/, "", host); is["l"] = host
@@ -69,40 +88,47 @@ unit_lines() (
     sub(/\\$/, " ") { held = held $0; next }
     { $0 = held $0; held = "" }
     /^\[/ { section = $0 }
-    section ~ wanted && sub(/[ \t]*=[ \t]*/, "=") {
+    (section == "[Service]" || (section == "[Unit]" && /^(Condition|Assert)/)) && sub(/[ \t]*=[ \t]*/, "=") {
       for (out = ""; (at = index($0, "%")); $0 = substr($0, at + 2)) {
         c = substr($0, at + 1, 1)
         out = out substr($0, 1, at - 1) (c in is ? is[c] : "%" c)
       }
-      print out $0
-    }' || fail_unknown "The files of the service $unit cannot be read."
-)
+      if (section == "[Unit]") print "? " out $0; else service = service out $0 "\n"
+    }
+    END { printf "%s", service }' || fail_unknown "The files of the service $unit cannot be read."
+}
 
-# KEY. Prints its values since the last empty one. A caller that needs several can keep unit_lines in $unit_text.
-unit_values() {
-  q_key=$1
-  set --
-  while IFS= read -r q_line; do
-    case $q_line in
-      "$q_key=") set -- ;;
-      "$q_key="*)
-        q_last=${q_line#*=}
-        set -- "$@" "$q_last"
-        ;;
-    esac
-  done <<LINES
-${unit_text:-$(unit_lines)}
-LINES
-  if [ $# = 0 ]; then q_last=''; else printf '%s\n' "$@"; fi
+# FUNCTION. Sets $q_output to what it derives from $unit_text, which may be left over from another unit.
+unit_derive() {
+  [ -n "${unit_text:-}" ] || unit_read_text || true
+  read_once q_output read_output "$1" "$unit" "${q_identified-}" "${unit_loaded:-}"
 }
-unit_value() {
-  unit_values "$1" >/dev/null
-  printf '%s\n' "$q_last"
+
+# KEY. Sets $q_values to its values since the last empty one, one a line, and $q_last to the last of them.
+# A caller that needs several can call unit_read_text first.
+unit_read_values() {
+  q_key=$1 q_values='' q_last='' q_newline='
+'
+  each_line "${unit_text:-$(unit_lines)}" unit_note_value
 }
+
+unit_note_value() {
+  case $1 in
+    "$q_key=") q_values='' q_last='' ;;
+    "$q_key="*) q_last=${1#*=} q_values=$q_values${1#*=}$q_newline ;;
+  esac
+}
+
+unit_values() { unit_read_values "$1" && printf %s "$q_values"; }
+unit_value() { unit_read_values "$1" && printf '%s\n' "$q_last"; }
 
 # [VARIABLES]. Splits standard input into words, one a line. Given NAME=VALUE lines, it also expands $NAME and ${NAME}.
-unit_words() {
-  variables=${1-} awk -v expands=$# -v q="'" '
+unit_words() (exec_unit_words "$@")
+
+# The same in place of the calling shell, for a pipeline.
+exec_unit_words() {
+  export variables="${1-}"
+  exec awk -v expands=$# -v q="'" '
     function emit(word, expand,  out) {
       if (expand && word ~ /^\$[A-Za-z_0-9]+$/) return words(value[substr(word, 2)], 0)
       while (expand && match(word, /\$[{][A-Za-z_0-9]+[}]/)) {
@@ -130,13 +156,17 @@ unit_words() {
 }
 
 # Prints NAME=VALUE lines. Fails if a required file is missing.
-unit_environment() (
+unit_environment() (unit_derive unit_print_environment && print_line "$q_output")
+
+unit_print_environment() {
   set +f
   IFS='
 '
   lines=$(
-    unit_values Environment | unit_words
-    for pattern in $(unit_values EnvironmentFile); do
+    unit_read_values Environment
+    [ -z "$q_values" ] || printf %s "$q_values" | exec_unit_words
+    unit_read_values EnvironmentFile
+    for pattern in $q_values; do
       for file in ${pattern#-}; do
         [ -e "$file" ] || [ "$pattern" != "${pattern#-}" ] ||
           die "The service $unit needs the file $file, which does not exist."
@@ -153,27 +183,31 @@ unit_environment() (
       done
     done
   ) || exit
-  printf '%s\n' "$lines" | unset=" $(unit_values UnsetEnvironment) " awk -F = 'NF { last[$1] = $0 }
+  [ -n "$lines" ] || return 0
+  unit_read_values UnsetEnvironment
+  printf '%s\n' "$lines" | unset=" $q_values " awk -F = 'NF { last[$1] = $0 }
     END { for (name in last) if (ENVIRON["unset"] !~ "[ \n]" name "[ \n]") print last[name] }'
-)
+}
 
 # [VARIABLES]. Prints the program and its arguments, one a line.
-unit_command() { unit_value ExecStart | sed 's/^[-+!]*//' | unit_words "${1-$(unit_environment)}"; }
+unit_command() {
+  unit_read_values ExecStart
+  printf '%s\n' "${q_last#"${q_last%%[!+!-]*}"}" | exec_unit_words "${1-$(unit_environment)}"
+}
 
 # Prints the words that run a command as the service's user, with its groups and in its folder.
-unit_prefix() (
-  {
-    unit_values User
-    user=${q_last:-root}
-    unit_values Group
-    group=$q_last
-    unit_values WorkingDirectory
-    folder=$q_last
-  } >/dev/null
-  ids=$(id -G "$user" 2>/dev/null) || die "The service $unit runs as the user $user, who does not exist."
-  observe setpriv --version >/dev/null || exit
+unit_prefix() (unit_derive unit_print_prefix && print_line "$q_output")
+
+unit_print_prefix() {
+  unit_read_values User && user=${q_last:-root}
+  unit_read_values Group && group=$q_last
+  unit_read_values WorkingDirectory && folder=$q_last
+  read_groups "$user" || die "The service $unit runs as the user $user, who does not exist."
+  ids=$q_output
+  read_once q_observed read_observed setpriv --version || exit
   groups=''
-  for name in $(unit_values SupplementaryGroups); do ids="$ids $(getent group "$name" | cut -d : -f 3)"; done
+  unit_read_values SupplementaryGroups
+  for name in $q_values; do ids="$ids $(getent group "$name" | cut -d : -f 3)"; done
   for name in $ids; do groups=$groups${groups:+,}$name; done
   case $folder in
     /*) ;;
@@ -184,7 +218,7 @@ unit_prefix() (
       ;;
   esac
   printf '%s\n' setpriv --reuid "$user" --regid "${group:-${ids%% *}}" --groups "$groups" -- env -C "$folder"
-)
+}
 
 # COMMAND… A caller can keep unit_prefix in $unit_start.
 as_unit() (

@@ -17,29 +17,31 @@ fail_unknown() {
 }
 
 # COMMAND… For a command whose output may be empty.
-observe_list() (
-  { error=$("$@" 2>&1 >&5 5>&-); } 5>&1 ||
-    fail_unknown "$(printf '%.80s failed with status %s. %.200s' "$*" "$?" "$error" | head -n 1)"
-)
+observe_list() {
+  { q_error=$(exec 2>&1 >&5 5>&- && "$@"); } 5>&1 && return
+  (fail_unknown "$(printf '%.80s failed with status %s. %.200s' "$*" "$?" "$q_error" | head -n 1)")
+}
 
 # COMMAND… Prints its output, which must not be empty.
-observe() (
-  reply=$(observe_list "$@") || exit
-  [ -n "$reply" ] || fail_unknown "$(printf %.80s "$*") returned nothing."
-  printf '%s\n' "$reply"
-)
+observe() { read_observed "$@" && printf '%s\n' "$q_observed"; }
+
+# The same in $q_observed.
+read_observed() {
+  q_observed=$(observe_list "$@") || return
+  [ -n "$q_observed" ] || (fail_unknown "$(printf %.80s "$*") returned nothing.")
+}
 
 # SECONDS GRACE COMMAND… Ends with 124 if the time ran out. timeout itself then also ends with 137, or
 # with 125 in uutils.
-with_timeout() (
-  q_limit=$1 q_grace=$2 q_from=0 q_until=0 q_status=0
+with_timeout() {
+  q_limit=$1 q_grace=$2 q_from=0 q_until=0 q_ending=0
   shift 2
   [ ! -r /proc/uptime ] || read -r q_from _ </proc/uptime
-  timeout -k "$q_grace" "$q_limit" "$@" || q_status=$?
+  timeout -k "$q_grace" "$q_limit" "$@" || q_ending=$?
   [ ! -r /proc/uptime ] || read -r q_until _ </proc/uptime
-  case $q_status in 125 | 137) [ $((${q_until%.*} - ${q_from%.*})) -lt "$q_limit" ] || exit 124 ;; esac
-  exit "$q_status"
-)
+  case $q_ending in 125 | 137) [ $((${q_until%.*} - ${q_from%.*})) -lt "$q_limit" ] || return 124 ;; esac
+  return "$q_ending"
+}
 
 # Every script reads the host through these programs, in too many places to watch each call.
 need_basic_tools() (
@@ -50,11 +52,9 @@ need_basic_tools() (
     'tr x y' uniq 'xargs echo' 'date +%s' 'id -u' 'uname -n' 'wc -l' \
     'findmnt -n /proc' 'getent passwd root' 'mountpoint /proc' 'systemctl show -p Version'; do
     # shellcheck disable=SC2086 # a program and its arguments
-    reply=$(
-      $command 2>/dev/null <<INPUT
+    { reply=$($command); } 2>/dev/null <<INPUT && [ -n "$reply" ] && continue
 /
 INPUT
-    ) && [ -n "$reply" ] && continue
     # Other users may be unable to reach systemd.
     case $command in systemctl*) [ "$(id -u)" = 0 ] || continue ;; esac
     fail_unknown "The program ${command%% *} is missing or does not work."

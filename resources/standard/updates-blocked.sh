@@ -8,8 +8,8 @@ apt_unpinned() { echo -o Dir::Etc::preferences=/dev/null -o Dir::Etc::preference
 
 # Prints the mark security for each fix that a pin on its package hides. It reads the offers in $pins/offered.
 apt_pinned_fixes() (
-  pinned=$(apt-cache policy | awk 'listed { print $1 } /^Pinned packages:/ { listed = 1 }' | sort -u |
-    grep -vxF "$(cut -d ' ' -f 1 "$pins/offered")") || exit 0
+  pinned=$(apt-cache policy | awk 'listed && !seen[$1]++ { print $1 } /^Pinned packages:/ { listed = 1 }')
+  [ -n "$pinned" ] && pinned=$(printf '%s\n' "$pinned" | grep -vxF "$(cut -d ' ' -f 1 "$pins/offered")") || exit 0
   apt_upgradable $(apt_unpinned) | lines_matching "$pinned" | apt_classify | sed -n '/ security$/p'
 )
 

@@ -6,7 +6,7 @@
 
 # Prints the planned updates that are not installed yet. Nothing is downgraded, and nothing that was removed comes back.
 updates_left() (
-  installed=$(packages_installed) || exit
+  installed=$(installed_versions) || exit
   printf '%s\n' "$installed" = "$planned_updates" |
     awk '$0 == "=" { planned = 1; next } !planned { has[$1] = $2; partly[$1] = $3; next } !NF { next }
     { now = ($1 in has) ? has[$1] "" : "-" }
@@ -85,7 +85,7 @@ updates_download() (
   left=$(updates_left) && rm -rf "$package_dir" && mkdir -p "$package_dir" && cd "$package_dir" || exit
   if [ -z "$left" ]; then
     :
-  elif [ "$(package_manager)" = apt ]; then
+  elif uses_apt; then
     chown _apt . 2>/dev/null || true # apt downloads as this user
     q_replaced=$(replaced_names "$left")
     set -- apt_run download $(updates_arguments "$left")
@@ -99,9 +99,9 @@ updates_download() (
   echo "$planned_updates" >planned
 )
 
-# FILE, from packages_installed. core/domain/Updates.cpp reads these lines for the report.
+# FILE, from installed_versions. core/domain/Updates.cpp reads these lines for the report.
 package_changes() {
-  packages_installed | awk 'NR == FNR { old[$1] = $2; next } { from = ($1 in old) ? old[$1] "" : "-"; delete old[$1] }
+  installed_versions | awk 'NR == FNR { old[$1] = $2; next } { from = ($1 in old) ? old[$1] "" : "-"; delete old[$1] }
     from != $2 { print "Changed: " $1, from, $2 } END { for (name in old) print "Changed: " name, old[name], "-" }' \
     "$1" - |
     awk '{ print } END { print "Packages changed: " NR }'
@@ -118,8 +118,8 @@ updates_install() (
     updates_download || exit
   fi
   [ -n "$planned_updates" ] || rm -rf "$package_dir"
-  [ -s "$package_dir/before" ] || { mkdir -p "$package_dir" && packages_installed >"$package_dir/before"; } || exit
-  [ -z "$left" ] || if [ "$(package_manager)" = apt ]; then
+  [ -s "$package_dir/before" ] || { mkdir -p "$package_dir" && installed_versions >"$package_dir/before"; } || exit
+  [ -z "$left" ] || if uses_apt; then
     apt_planned "$left"
   else
     rpm_planned "$left"

@@ -47,7 +47,7 @@ updates_chosen() (
   held=$1
   [ -z "${q_excluded-}" ] || held=$(
     echo "$1"
-    packages_installed | excluded_lines
+    installed_versions | excluded_lines
   )
   pending=$(updates_pending '' "$held") || exit
   if [ -n "${q_security_only-}" ]; then
@@ -61,7 +61,7 @@ updates_chosen() (
       sub(/^unclassified=/, "") { unknown[$0] }
       END { for (name in unknown) print "unclassified=" name }')
   fi
-  unwanted=$(echo "$pending" | sed -n 's/^ready=//p' | excluded_lines | cut -d ' ' -f 1 | xargs)
+  unwanted=${q_excluded:+$(echo "$pending" | sed -n 's/^ready=//p' | excluded_lines | cut -d ' ' -f 1 | xargs)}
   [ -z "$unwanted" ] || die "Other updates need the excluded packages $unwanted. Exclude those updates too."
   printf '%s\n' "$pending" filtered=yes
 )

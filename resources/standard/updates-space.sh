@@ -129,7 +129,7 @@ indexed_needs() (
 # UPDATES. Whether the scripts of one of these packages build the initrd again.
 updates_rebuild_initrd() (
   names=$(echo "$1" | sed 's/[: ].*//')
-  if [ "$(package_manager)" = apt ]; then
+  if uses_apt; then
     grep -lsw update-initramfs /var/lib/dpkg/info/*.triggers /var/lib/dpkg/info/*.postinst |
       sed 's|.*/||; s/\.[a-z]*$//; s/:.*//' | grep -xF "$names" >/dev/null
   else
@@ -208,7 +208,7 @@ needs_fit() (
 
 # UPDATES. Those that have been downloaded for this plan count as measured, and the others as the index has them.
 updates_fit() (
-  installed=$(packages_installed) || exit
+  installed=$(installed_versions) || exit
   left=$(printf '%s\n' "$installed" = "$1" |
     awk '$0 == "=" { planned = 1 } !planned { has[$1] = $2 $3 } planned && NF >= 3 && has[$1] != $3 ""')
   [ -n "$left" ] || exit 0

@@ -5,7 +5,9 @@
 
 # Turns lines "NAME ARCHITECTURE VERSION…" into "NAME VERSION…".
 package_lines() {
-  awk -v native="$([ "$(package_manager)" != apt ] || dpkg --print-architecture)" 'NF >= 3 {
+  q_output=''
+  ! uses_apt || read_once q_output read_output dpkg --print-architecture || true
+  awk -v native="$q_output" 'NF >= 3 {
     if (native ? $2 != native && $2 != "all" : $2 ~ /^i.86$/) $1 = $1 ":" $2
     sub(/^0:/, "", $3); $2 = ""; sub(/  /, " "); print }'
 }
@@ -33,21 +35,25 @@ rpm_newest() { rpm_sorted | awk '!seen[$1]++'; }
 
 # Prints "NAME VERSION", followed by "partly" if the installation is unfinished.
 # Of several kernels, it prints the newest.
-packages_installed() (
-  if [ "$(package_manager)" = apt ]; then
-    dpkg-query --show --showformat '${Package} ${Architecture} ${Version} ${db:Status-Status}\n' |
-      sed -E '/ (not-installed|config-files)$/d; s/ (installed|triggers-.*)$//; t; s/[^ ]*$/partly/'
-  else
-    rpm -qa --qf '%{NAME} %{ARCH} %{EVR}\n' | grep -v '^gpg-pubkey '
-  fi | package_lines | rpm_newest | LC_ALL=C sort -k 1,1 | grep . || die "The installed packages cannot be listed."
-)
+installed_versions() (print_once ask_installed_versions "${installed_by-}")
 
-apt_has_index() (
-  [ -z "$(apt-get indextargets)" ] || exit 0
+ask_installed_versions() {
+  if uses_apt; then
+    dpkg-query --show --showformat '${Package} ${Architecture} ${Version} ${db:Status-Status}\n' |
+      sed -E '/ (not-installed|config-files)$/d; s/ (installed|triggers-.*)$//; t; s/[^ ]*$/partly/' | package_lines
+  else
+    rpm -qa --qf '%{NAME} %{ARCH} %{EVR}\n' | grep -v '^gpg-pubkey ' | package_lines | rpm_newest
+  fi | LC_ALL=C sort -k 1,1 | grep . || die "The installed packages cannot be listed."
+}
+
+apt_has_index() { read_once '' apt_find_index; }
+
+apt_find_index() {
+  [ -z "$(apt-get indextargets)" ] || return 0
   [ -n "$(apt-get indextargets --no-release-info)" ] ||
     die "This host has no package repository, so it cannot be patched."
   die "This host has no package index. Refresh it."
-)
+}
 
 # OPTION… Prints "NAME ARCHITECTURE VERSION offered|security".
 apt_upgradable() {
@@ -72,13 +78,16 @@ apt_updates() (
       die "$(echo "$plan" | tail -n 3)"
   else
     apt_upgradable | tee "$pins/offered"
-    apt_classify <"$pins/offered"
+    [ ! -s "$pins/offered" ] || apt_classify <"$pins/offered"
     apt_pinned_fixes
     plan=$(apt-get -s --with-new-pkgs -o Dir::Etc::preferences="$pins/list" upgrade)
   fi || exit
-  echo "$plan" | sed -En 's/^Inst ([^ :]+)[^(]*\(([^ ]+) (.*)\[([^]]+)\]\).*/\1 \4 \2 \3/p' |
-    awk '{ id = $1 " " $2 " " $3; print id, "ready"; $1 = ""; if (/[Ss]ecurity/) print id, "security" }'
-  echo "$plan" | awk '$1 == "Remv" { print $2, "all - ready" }'
+  if has_line_starting 'Inst ' "$plan"; then
+    echo "$plan" | sed -En 's/^Inst ([^ :]+)[^(]*\(([^ ]+) (.*)\[([^]]+)\]\).*/\1 \4 \2 \3/p' |
+      awk '{ id = $1 " " $2 " " $3; print id, "ready"; $1 = ""; if (/[Ss]ecurity/) print id, "security" }'
+  fi
+  ! has_line_starting 'Remv ' "$plan" || echo "$plan" | awk '$1 == "Remv" { print $2, "all - ready" }'
+  case $plan in *'kept back'*) ;; *) exit 0 ;; esac
   held=$(
     echo "$held" | cut -d ' ' -f 1
     apt-mark showhold
@@ -151,8 +160,9 @@ updates_pending() (
   export LC_ALL=C
   pins=$(mktemp -d) || exit
   trap 'rm -rf "$pins"' EXIT
-  packages_installed >"$pins/installed" || exit
-  case $(package_manager) in
+  installed_versions >"$pins/installed" || exit
+  manager=$(package_manager) || exit
+  case $manager in
     apt) apt_updates ;;
     dnf) dnf_updates ;;
     zypper) zypper_updates ;;
@@ -164,8 +174,8 @@ updates_pending() (
       name, (name in from) ? from[name] : "-", to[name], ((name, "security") in is) ? " security" : ""
       for (name in to) if (asks && ((name, "unclassified") in is) && ((name, "ready") in is)) print "unclassified=" name
     }' asks="${q_security_only-}" "$pins/installed" - | sort)
-  if [ -z "$only" ] && [ "$(package_manager)" = dnf ]; then pending=$(dnf_with_later_fixes "$pending"); fi
-  if [ -z "$only" ] && [ "$(package_manager)" != apt ]; then rpm_explain "$pending"; else print_line "$pending"; fi
+  if [ -z "$only" ] && [ "$manager" = dnf ]; then pending=$(dnf_with_later_fixes "$pending"); fi
+  if [ -z "$only" ] && ! uses_apt; then rpm_explain "$pending"; else print_line "$pending"; fi
   [ ! -e "$pins/causes" ] || cat "$pins/causes"
 )
 
@@ -175,16 +185,25 @@ reboot_reason() (
     echo 'An update has asked for it.'
     exit
   fi
-  find /boot -maxdepth 1 -type f -name 'vmlinu*' -newerct "@$(awk '$1 == "btime" { print $2 }' /proc/stat)" \
-    -printf '%f was installed after the last boot.\n' -quit 2>/dev/null | grep . && exit
-  names=$(grep -lsE ' r-xp .* /(usr|lib[^/]*|s?bin|opt)/.* \(deleted\)$' /proc/[0-9]*/maps | sed 's/maps$/cgroup/' |
-    xargs -r grep -hs ':/system\.slice/' | grep -o '[^/]*\.service$' | grep -v '^quorate-' | sort -u | xargs)
+  booted=''
+  while read -r key value; do [ "$key" != btime ] || booted=$value; done </proc/stat
+  { kernel=$(find /boot -maxdepth 1 -type f -name 'vmlinu*' -newerct "@$booted" -printf %f -quit); } 2>/dev/null || true
+  if [ -n "$kernel" ]; then
+    printf '%s\n' "$kernel was installed after the last boot."
+    exit
+  fi
+  maps=$(grep -lsE ' r-xp .* /(usr|lib[^/]*|s?bin|opt)/.* \(deleted\)$' /proc/[0-9]*/maps) || true
+  [ -n "$maps" ] || exit
+  names=$(printf '%s\n' "$maps" | sed 's/maps$/cgroup/' | xargs -r grep -hs ':/system\.slice/' |
+    grep -o '[^/]*\.service$' | grep -v '^quorate-' | sort -u | xargs)
   [ -n "$names" ] && echo "These services still run replaced files: $names."
 )
 
 # Refreshes the index if $refresh_index is set.
 # A failure is remembered until the index changes, so that old data never looks current.
-index_facts() (
+index_facts() { print_once index_examine; }
+
+index_examine() (
   record=$QUORATE_DIR/index-refresh
   if [ -n "${refresh_index-}" ]; then
     error=
@@ -211,7 +230,7 @@ updates_facts() (
   echo "kernel=$(uname -r)"
   echo "reboot=$(reboot_reason)"
   package_manager >/dev/null && index_facts && "$@" || exit
-  packages_installed | sed 's/^/installed=/'
+  installed_versions | sed 's/^/installed=/'
 )
 
 # NAME… The updates that "patch_os NAME…" installs.

@@ -5,15 +5,16 @@
 # NAME… Prints "NAME VERSION MARK [SUCCESSOR]" for each version, newest first. The mark is old if the version is not
 # above the installed one, and free if "latest" may choose it. Otherwise it is the reason against that: pin, priority,
 # vendor or pre-release. Holds, locks and excludes do not count.
-versions_offered() (
+# It belongs in a substitution or a pipeline.
+versions_offered() {
   export LC_ALL=C
-  offered=$(case $(package_manager) in
+  manager=$(package_manager) && offered=$(case $manager in
     apt) apt_versions "$@" ;;
     dnf) dnf_versions "$@" ;;
     zypper) zypper_versions "$@" ;;
   esac) || exit
   printf '%s\n' "$offered" | mark_pre_releases
-)
+}
 
 # A tilde alone does not tell, because backports and builds for one distribution have it too.
 mark_pre_releases() {
@@ -30,12 +31,12 @@ mark_pre_releases() {
 }
 
 # apt's candidate may belong to another series, so the versions below it are judged too. One of those is free unless
-# its priority is below the usual, or an earlier version has a higher one.
-apt_versions() (
+# its priority is below the usual, or an earlier version has a higher one. It belongs in a substitution.
+apt_versions() {
   apt_has_index || exit
   successors=$(package_successors "$@")
-  policy=$(observe apt-cache policy "$@" $(echo "$successors" | cut -d ' ' -f 2)) || exit
-  printf '%s\n' "$successors" = "$policy" | awk -v usual=500 '
+  read_observed apt-cache policy "$@" ${successors:+$(echo "$successors" | cut -d ' ' -f 2)} || exit
+  printf '%s\n' "$successors" = "$q_observed" | awk -v usual=500 '
     function mark(at,  rival, i) {
       if (installed && at >= installed) return "old"
       if (!candidate || at < candidate) rival = candidate
@@ -65,7 +66,7 @@ apt_versions() (
     }
     count && (unpinned[count] == "" || $1 + 0 > unpinned[count]) { unpinned[count] = $1 + 0 }
     END { flush() }'
-)
+}
 
 # Reads "NAME VERSION RANK", where the rank is the priority of a repository, "installed", or "candidate" for the newest
 # version that the package manager would take. Only the repositories with the lowest number count.

@@ -21,9 +21,9 @@ package_of() (
 )
 
 # NAME. Prints "passed=VERSION REASON" for each version that "latest" passes over, and last "deb|rpm NAME INSTALLED
-# OFFERED…". The family moves together, so a pin on any of its packages counts.
-versions_of() (
-  if [ "$(package_manager)" = apt ]; then
+# OFFERED…". The family moves together, so a pin on any of its packages counts. It belongs in a substitution.
+versions_of() {
+  if uses_apt; then
     own=$(dpkg-query --show --showformat 'deb ${Package} ${Version}' -- "$1")
   else
     own=$(rpm -q --qf 'rpm %{NAME} %{EVR}' -- "$1")
@@ -36,26 +36,36 @@ versions_of() (
       for (version in listed) if (version in reason) print "passed=" version, reason[version]
       print line
     }'
-)
+}
 
 # COMPONENT SCRIPT, which prints the name of its package.
 list_versions() (
-  mark=''
+  mark='' line='' passed=''
   said=$({ name=$(eval "$2") && versions_of "$name"; } 2>&1) || mark='- '
-  line=$(printf '%s\n' "$said" | tail -n 1)
+  each_line "$said" note_version_line
   printf 'component=%s %s%s\n' "$1" "$mark" "$line"
   [ -z "$mark" ] || exit 0
-  printf '%s\n' "$said" | sed -n '/^passed=/p'
-  repository_ties "$(printf '%s\n' "$line" | cut -d ' ' -f 3)"
+  printf %s "$passed"
+  line=${line#* * }
+  repository_ties "${line%% *}"
 )
+
+note_version_line() {
+  line=$1
+  [ "${1%%=*}" != passed ] || passed="$passed$1
+"
+}
 
 # VERSION. Prints tie=FILE:LINE for each repository that has its series in the URL, the suite or the component.
 # The line itself may contain a password.
 repository_ties() (
-  series=$(printf '%s\n' "${1#*:}" | sed -n 's/^\([0-9]*\)\.\([0-9]*\).*/\1\\.\2/p' | grep .) || exit 0
+  version=${1#*:}
+  major=${version%%[!0-9]*}
+  case $version in "$major".*) minor=${version#*.} ;; *) exit 0 ;; esac
+  series=$major\\.${minor%%[!0-9]*}
   grep -HnsE "^([^#]*:/|Suites:|Components:)([^#]*[^0-9.#])?$series([^0-9.]|\$)" /etc/apt/sources.list \
     /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources /etc/yum.repos.d/*.repo /etc/zypp/repos.d/*.repo |
-    cut -d : -f 1,2 | sed 's/^/tie=/'
+    sed 's/^\([^:]*:[^:]*\).*/tie=\1/'
 )
 
 # FAMILY ARGUMENTS. Like updates_pending for an upgrade of the product. It lifts the holds, locks and excludes on these
@@ -75,7 +85,7 @@ product_changes() (
 
 # UPDATES. A lock of dnf or zypper may cover only some versions or one repository, so they are asked with it in force.
 rpm_locks_allow() (
-  [ "$(package_manager)" != apt ] || exit
+  ! uses_apt || exit
   [ -n "$q_unlocked" ] || exit 0
   q_unlocked=''
   allowed=$(updates_pending "$(updates_arguments "$1")" '' 2>/dev/null | sed -n 's/^ready=//p' | cut -d ' ' -f 1-3)
@@ -87,7 +97,7 @@ list_changes_to() (
   wanted=$1
   shift
   family=$(package_family "$@" | cut -d ' ' -f 1 | grep .) || die "The package $* is not installed."
-  installed=$(packages_installed) && targets=$(family_targets "$wanted" "$1" "$family" "$installed") || exit
+  installed=$(installed_versions) && targets=$(family_targets "$wanted" "$1" "$family" "$installed") || exit
   due=$(printf '%s\n' "$targets" | sed '/^behind=/d')
   q_replaced=$(replaced_names "$due")
   changes=$([ -z "$due" ] || product_changes "$family" "$(updates_arguments "$due")" 2>&1) ||

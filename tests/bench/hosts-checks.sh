@@ -10,7 +10,8 @@ package_dir=$QUORATE_DIR/package package=$QUORATE_DIR/package/etcd.deb
 # Runs the checks at the same time. Each must pass or not apply.
 preflight() (
   not_applicable=214 pids=''
-  unit_save_properties # as in resources/node/inspect.sh
+  q_readings=$(mktemp -d /run/checks.XXXXXX) # as in resources/node/inspect.sh
+  trap 'rm -r "$q_readings"' EXIT
   for check in 'etcd_for_each_start etcd_check_flags' 'etcd_for_each_start etcd_check_data' 'etcd_for_each_start etcd_check_start' \
     etcd_check_certificates etcd_check_peers etcd_data_agrees quota_has_room upgrade_is_supported check_packages check_space check_exec \
     service_startable "$@"; do

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Measures Quorate against Ansible and plain ssh on lab hosts. README.md describes the method.
-# Usage: hosts.sh [upgrade|status|poll|staging|watch|major]…
+# Usage: hosts.sh [upgrade|status|poll|staging|watch|major|commands]…
 source "$(dirname "$0")/../hosts/lib.sh"
 source "$(dirname "$0")/../hosts/requests.sh"
 
@@ -202,6 +202,8 @@ bench_poll() {
 source "$source_dir/tests/bench/hosts-load.sh"
 # shellcheck source=tests/bench/hosts-major.sh
 source "$source_dir/tests/bench/hosts-major.sh"
+# shellcheck source=tests/bench/hosts-commands.sh
+source "$source_dir/tests/bench/hosts-commands.sh"
 
 if ! reason=$("$lab_script" check 2>&1) || ! { reason="Ansible is not installed" && command -v ansible-playbook >/dev/null; }; then
   row "Hosts over SSH, against Ansible and plain ssh" "" "" "" "" "skipped: ${reason#lab: }"

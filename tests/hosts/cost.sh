@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# How many processes a poll starts on a host. The count depends neither on the machine nor on its load.
+# How many processes a poll, the preflight checks and the list of updates start on the hosts.
 source "$(dirname "$0")/lib.sh"
 
 readonly polls=9
@@ -37,6 +37,29 @@ expect_cheap_poll() { # system host limit
   ((median > 0 && median <= $3)) || fail "a poll starts $median processes; the limit is $3"
 }
 
+# On a slow machine, the command waits longer, and polls meanwhile. So this counts only what its rounds of checks start:
+# all that descends from the process which has made their pipes.
+processes_of_rounds() { # host
+  on "$1" 'cat /run/forks' | awk '
+    /^[0-9]+ +(v?fork|clone3?)\(/ && !/CLONE_THREAD/ { parent[$NF] = $1 }
+    / execve\(.*"mkfifo", "\/run\/quorate-checks/ { pipes[$1] }
+    / execve\(.*\["(sleep|flock)", / { waits[$1] }
+    END {
+      for (id in pipes) round[parent[id]]
+      for (id in parent) for (at = id; at in parent && !(id in waits); at = parent[at]) if (at in round) { ++count; break }
+      print count + 0
+    }'
+}
+
+expect_cheap_round() { # host, limit, arguments of quoratectl…
+  local count
+  on "$1" 'rm -f /run/forks'
+  ctl "${@:3}" >/dev/null
+  count=$(processes_of_rounds "$1")
+  note "processes for '${*:3}' on host-$1: $count"
+  ((count > 0 && count <= $2)) || fail "'${*:3}' starts $count processes; the limit is $2"
+}
+
 case_etcd() {
   start_lab 1 etcd
   expect_cheap_poll etcd 1 30
@@ -46,8 +69,14 @@ case_patroni() {
   local host
   start_lab 3 patroni
   for host in $(lab leader) $(followers | head -n 1); do
-    expect_cheap_poll patroni "$host" 60
+    expect_cheap_poll patroni "$host" 50
   done
+  connect patroni
+  lab repository "$(update_of small 1)"
+  ctl updates --refresh
+  expect_cheap_round "$(lab leader)" 620 preflight
+  expect_cheap_round "$host" 560 preflight
+  expect_cheap_round "$host" 260 updates
 }
 
 run_case "$@"

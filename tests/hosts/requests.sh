@@ -7,5 +7,5 @@ readonly upgrade_discoveries_max=9
 
 forget_requests() { rm -f "$home"/logs/quoratectl*.log; }
 requests_with() { cat "$home"/logs/quoratectl*.log | grep -c "\[status [0-9]*, [0-9]* ms\] host-[0-9]*: .*$1"; }
-etcd_discoveries() { requests_with 'q_facts; etcd_find'; }
-etcd_polls() { echo $(($(requests_with q_facts) - $(etcd_discoveries))); }
+etcd_discoveries() { requests_with etcd_find; }
+etcd_polls() { requests_with q_facts; }

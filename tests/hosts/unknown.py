@@ -25,7 +25,7 @@ FILTERS = {"awk", "cat", "cut", "grep", "head", "sed", "tail", "tr", "wc"}
 HELPERS = {"sh", "dash", "chmod", "chown", "cksum", "mkdir", "mktemp", "mount", "mv", "rm", "sleep", "sync", "true", "test"}
 # The loader's and the C library's files, the test's own, and those that exist for as long as their process does.
 OTHER_FILES = re.compile(r"/(usr/)?lib(64)?/(?!systemd/)|/etc/(ld\.so|selinux/|locale)|/(sys|dev|opt/unknown|usr/share)/"
-                         r"|/proc/([0-9]+/|self/|filesystems|mounts)|/var/tmp/quorate-")
+                         r"|/proc/([0-9]+/|self/|filesystems|mounts)|/(var/tmp|run)/quorate-")
 # Those of need_basic_tools.
 BASIC_TOOLS = FILTERS | {"basename", "date", "dirname", "env", "find", "findmnt", "getent", "id", "ls", "mountpoint", "paste", "readlink",
                          "realpath", "sort", "stat", "systemctl", "timeout", "uname", "uniq", "xargs"}
@@ -72,7 +72,7 @@ class Subject:
     def run(self, fault=None, launcher=(), basic=":"):
         """Returns the exit status and the last line of a run as resources/node/inspect.sh makes it."""
         with tempfile.TemporaryDirectory(dir="/run", prefix="quorate-") as folder:
-            runner = (". standard/unknown.sh; . node/inspect.sh; cd /; q_folder=$2 q_nice= q_seconds=60; "
+            runner = (". standard/unknown.sh; . node/inspect.sh; cd /; q_folder=$2 q_seconds=60; export q_readings=$2; "
                       f'q_broken=$({basic} 2>&1); q_run_check 0 "$1"')
             done = subprocess.run([*launcher, "sh", "-c", runner, "sh", self.script, folder], stdin=subprocess.DEVNULL,
                                   stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace", check=False,

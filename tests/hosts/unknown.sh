@@ -8,11 +8,10 @@ source "$(dirname "$0")/lib.sh"
 source "$(dirname "$0")/etcd-layout.sh"
 
 # Connects, and leaves on the host the variables with which Quorate runs the checks there.
-# What the inspection has saved of the unit is left out, because it would hide a systemctl that fails.
 prepare_subjects() { # system host [options of connect…]
   local definition
   definition=$(copy_definition "$1")/system.yaml
-  sed -i 's|^preflight:$|&\n  variables: {title: Variables, run: "unset q_saved_unit q_saved_properties; export -p >/var/tmp/variables", before: [any]}|' "$definition"
+  sed -i 's|^preflight:$|&\n  variables: {title: Variables, run: "export -p >/var/tmp/variables", before: [any]}|' "$definition"
   connect "$1" --accept-system "${@:3}"
   ctl preflight >/dev/null || (($? == 1))
   copy_subjects "$1" "$2"
@@ -23,7 +22,7 @@ copy_subjects() { # system host
   lab install "$2" strace
   tar -C "$source_dir" -cf - --transform 's|^resources/||;s|^core/system/||;s|^tests/hosts/||' resources/{node,standard,systems} \
     core/system/HostChecks.cpp tests/hosts/unknown.{py,txt} | lab run "$subject_host" sh -c 'mkdir -p /opt/unknown; tar -C /opt/unknown -xf -'
-  on "$subject_host" "{ grep -v '^export q_unknowns=' /var/tmp/variables; echo 'service_units=$(service_of "$1") package_kinds=deb'; } >/opt/unknown/variables"
+  on "$subject_host" "{ grep -v '^export q_\(unknowns\|readings\)=' /var/tmp/variables; echo 'service_units=$(service_of "$1") package_kinds=deb'; } >/opt/unknown/variables"
 }
 
 try_subjects() { lab run "$subject_host" python3 /opt/unknown/unknown.py "$@" </dev/null; }

@@ -7,6 +7,10 @@ add_test(NAME host_portable COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/portable.sh ${CM
 set_tests_properties(host_portable PROPERTIES LABELS integration TIMEOUT 120)
 file(APPEND ${quorate_test_list} "host_portable integration quoratectl\n")
 
+add_test(NAME host_rounds COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/rounds.sh ${CMAKE_SOURCE_DIR}/resources/standard)
+set_tests_properties(host_rounds PROPERTIES LABELS integration TIMEOUT 120)
+file(APPEND ${quorate_test_list} "host_rounds integration\n")
+
 add_test(NAME host_certificates COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/certificates.sh ${CMAKE_SOURCE_DIR}/resources/standard)
 set_tests_properties(host_certificates PROPERTIES LABELS integration TIMEOUT 120)
 file(APPEND ${quorate_test_list} "host_certificates integration quoratectl\n")

@@ -64,7 +64,7 @@ patroni_api() {
   esac
 }
 patroni_read() { bin=$work data=$work folder=$work configuration=postgresql.listen=c; }
-patroni_followers() { printf '%s\n' b c; }
+patroni_followers_in() { printf '%s\n' b c; }
 postgres_probe_at() { printf '%s\n' "$answers" | value_of "$1" | grep . || echo "refused $1 is down."; }
 date() { echo 0 >>"$work/clock" && echo $(($(wc -l <"$work/clock") * 60)); }
 STAND_INS
@@ -303,9 +303,9 @@ status_of() { if call "$@" >/dev/null 2>&1; then echo 0; else echo $?; fi; }
 
 test_backup_check_needs_consent_only_while_postgresql_runs() {
   use_definition patroni <<'STAND_INS'
-patroni_status() { echo "$patroni_state"; }
+patroni_api() { echo "{\"state\": \"$patroni_state\"}"; }
 STAND_INS
-  kind=database installed_by=container patroni_state=running
+  endpoint=http://patroni kind=database installed_by=container patroni_state=running
   equal "$(status_of postgres_check_if_up postgres_check_backups)" 213
   patroni_state=stopped
   equal "$(status_of postgres_check_if_up postgres_check_backups)" 214

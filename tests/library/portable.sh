@@ -62,7 +62,7 @@ test_job_outlives_dd() {
 
 # With -k, the timeout of uutils ends with 125, which otherwise means an error of its own or of Docker.
 test_timeout_status() {
-  q_seconds=1 q_broken='' q_folder='' q_nice=''
+  q_seconds=1 q_broken='' q_folder=$work
   status_of='set +e; . "$0/../node/inspect.sh"; q_run_check 0 "$check" 2>/dev/null; echo $?'
   stand_in timeout '"$real" "$@"; exit $(($? == 124 ? 125 : $?))'
   for check in 'sleep 60' 'trap "" TERM; sleep 60'; do prints 124 eval "$status_of"; done
@@ -80,7 +80,7 @@ test_session_environment() {
 }
 
 newest_rpm_is() { # newer older
-  for listed in "$1 $2" "$2 $1"; do prints "kernel $1" packages_installed; done
+  for listed in "$1 $2" "$2 $1"; do prints "kernel $1" installed_versions; done
 }
 
 test_rpm_order() {
@@ -202,29 +202,6 @@ test_etcd_refuses_status() {
   done
 }
 
-# The stand-in's properties are those of the moment at which it is asked.
-test_saved_properties() {
-  . "$library/unit-saved.sh"
-  stand_in systemctl 'case $* in
-      *--value*) echo "$now" ;;
-      *) printf "%s\n" $shown; exit "$code" ;;
-    esac'
-  export now=fresh shown='Id=db.service DynamicUser=no User= MainPID=1' code=0
-  unit=db
-  unit_save_properties
-  prints no unit_setting DynamicUser
-  prints '' unit_setting User db.service
-  prints fresh unit_setting User other
-  prints fresh unit_setting LoadState
-  prints fresh service_property MainPID
-  code=1
-  unit_save_properties
-  prints fresh unit_setting DynamicUser
-  shown='' code=0
-  unit_save_properties
-  prints fresh unit_setting DynamicUser
-}
-
 # As sh, bash 4 keeps a variable that is assigned in front of a function. So such a call must have a subshell to itself.
 test_assignments_before_functions() {
   cd "$library/.."
@@ -232,19 +209,10 @@ test_assignments_before_functions() {
   functions=$(sed -n 's/^ *\([a-z_0-9]*\)() .*/\1/p' "$@" | paste -sd '|')
   text='(?:\$\([^()]*\)|"[^"]*"|'"'[^']*'"'|[^\s;&|()"'"'])"
   call="(?:\\w+=$text* +)+(?:$functions|eval|\"\\\$@\"|\\\$check)(?![\\w=-])"
-  equal "$(grep -nP "\\($call(?:$text|[ ]|(?<=>)&)*(?:\\)|\\| |'\$)(*SKIP)(*FAIL)|(?<![\\w\$-])$call" "$@" | grep -vP '^[^:]*:\d+: *#' || true)" ''
+  alone="\\((?&call)(?:$text|[ ]|(?<=>)&)*(?:\\)|\\| |'\$)"
+  found=$(grep -nP "(?(DEFINE)(?<call>$call))$alone(*SKIP)(*FAIL)|(?<![\\w\$-])(?&call)" "$@") || [ $? = 1 ]
+  equal "$(printf '%s\n' "$found" | grep -vP '^[^:]*:\d+: *#' || true)" ''
   echo "unit='' process_find db" | grep -qP "$call"
-}
-
-test_checks_yield_to_polls() {
-  q_seconds=60 package_dir=''
-  inspect='set +e; . "$0/../node/inspect.sh"; q_checks() { q_run_check 0 "$check"; }; q_inspect'
-  stand_in mktemp 'exit 1' # the checks then run in the foreground
-  check='nice'
-  prints "$(nice nice)" eval "$inspect"
-  stand_in nice 'exit 1'
-  check='echo ran'
-  prints ran eval "$inspect"
 }
 
 run_tests "$@"

@@ -312,4 +312,21 @@ tool.deb 8192 0 /boot/"
   [ ! -e needs ] || fail "the needs lack a package"
 }
 
+test_host_addresses() {
+  ip() { printf '%s\n' '1: lo    inet 127.0.0.1/8 scope host lo' '2: inet0    inet 10.1.2.3/24 scope global inet0' \
+    '3: tun0    inet6 fd00::1 peer fd00::2/128 scope global'; }
+  . "$library/host.sh" && . "$library/readings.sh" && . "$library/unknown.sh" && . "$library/text.sh"
+  read_host_addresses
+  equal "$q_host_addresses,$q_outer_addresses" ' 127.0.0.1 10.1.2.3 fd00::1, 10.1.2.3 fd00::1'
+}
+
+test_installed_packages_are_names() {
+  succeeds packages_installed
+  says '^dpkg$'
+}
+
+test_no_function_is_defined_twice() {
+  equal "$(sed -n 's/^\([a-z_0-9]*\)() .*/\1/p' "$library"/*.sh | sort | uniq -d)" ''
+}
+
 run_tests "$@"

@@ -22,6 +22,7 @@ quorate_library(NAME platform_described
     host/WebClient.cpp
     poll/Observer.cpp
     poll/Poller.cpp
+    query/CheckRound.cpp
     query/HostLists.cpp
     query/HostProbes.cpp
     query/HostProperties.cpp

@@ -17,10 +17,10 @@ public:
     /// Runs the command's check once. A node that does not respond gives an unknown outcome.
     [[nodiscard]] virtual Async<procedure::CheckResult> runCheck(const NodeId& node,
                                                                  const act::Command& command) = 0;
-    /// Runs the `updates` script of this action, or else the standard one. A host that cannot be
-    /// asked has a `problem`.
-    [[nodiscard]] virtual Async<HostUpdates> updates(const NodeId& node, const QString& action,
-                                                     const Variables& variables) = 0;
+    /// Runs the `updates` script of each action, or else the standard one, in this order and in one
+    /// round. There is a result for each, which has a `problem` if the host cannot be asked.
+    [[nodiscard]] virtual Async<std::vector<HostUpdates>>
+    updates(const NodeId& node, const QStringList& actions, const Variables& variables) = 0;
 };
 
 } // namespace quorate::platform

@@ -72,6 +72,8 @@ systems::DefinitionPtr forSurvey(systems::Definition definition)
     }
     definition.sshUser.clear();
     definition.hold.reset();
+    // It stands in for a service that is down, and a survey finds only those that run.
+    definition.discover.answers.erase(QStringLiteral("secured"));
     return std::make_shared<const systems::Definition>(std::move(definition));
 }
 

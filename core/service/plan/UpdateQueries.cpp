@@ -42,26 +42,37 @@ bool isPassedOverUpdate(const HostUpdates& host, const PackageUpdate& update)
               });
 }
 
-Result<UpdateSurvey> withPackages(UpdateSurvey hosts, const UpdateSurvey& versions)
+bool listsVersions(ClusterService& cluster, const NodeId& node)
 {
-    for (HostUpdates& host : hosts) {
-        if (const auto found = std::ranges::find(versions, host.node, &HostUpdates::node);
-            found != versions.end()) {
-            host.packages = found->packages;
-            std::erase_if(host.updates, std::bind_front(isPassedOverUpdate, std::cref(host)));
-        }
-    }
-    return hosts;
+    const systems::DefinitionPtr definition = cluster.platform().definition();
+    return definition && !definition->components.empty()
+           && kindOf(cluster.status()->assessment.kinds, node).isUpgraded
+           && !isKept(*cluster.status()->snapshot, node);
 }
 
-} // namespace
+/// `answers` are those of a host's action, of its versions, or of both in this order.
+HostUpdates joinedAnswers(std::vector<HostUpdates> answers, const QStringList& actions,
+                          const Components& components)
+{
+    if (actions.last() == systems::kListVersions) {
+        completePackages(answers.back(), components);
+    }
+    HostUpdates host = answers.front();
+    if (answers.size() > 1) {
+        host.packages = answers.back().packages;
+        std::erase_if(host.updates, std::bind_front(isPassedOverUpdate, std::cref(host)));
+    }
+    return host;
+}
 
-Async<UpdateSurvey> askForUpdates(const Context& context, ClusterService& cluster,
-                                  const UpdateActions& actions, bool refreshesIndex,
-                                  const Variables& more)
+/// Asks each host once, for all of its actions.
+Async<UpdateSurvey> askHostsForUpdates(const Context& context, ClusterService& cluster,
+                                       const std::map<NodeId, QStringList>& actions,
+                                       bool refreshesIndex, const Variables& more = {})
 {
     HostProfiles hosts = cluster.platform().capabilities().hosts;
     addSharers(hosts, sharersOf(context, cluster));
+    const systems::DefinitionPtr definition = cluster.platform().definition();
     std::vector<Async<HostUpdates>> asked;
     asked.reserve(actions.size());
     for (const auto& entry : actions) {
@@ -70,9 +81,13 @@ Async<UpdateSurvey> askForUpdates(const Context& context, ClusterService& cluste
             variables[name] = value;
         }
         variables[QStringLiteral("refresh_index")] = QLatin1String(refreshesIndex ? "yes" : "");
-        asked.push_back(platform::askOffered<platform::Inspections>(
+        const auto answers = platform::askOffered<platform::Inspections>(
             cluster.platform(), [&](platform::Inspections& of) {
                 return of.updates(entry.first, entry.second, variables);
+            });
+        asked.push_back(andThen(
+            answers, [own = entry.second, definition](const std::vector<HostUpdates>& each) {
+                return Result<HostUpdates>(joinedAnswers(each, own, definition->components));
             }));
     }
     return all<HostUpdates>(std::move(asked))
@@ -98,6 +113,19 @@ Async<UpdateSurvey> askForUpdates(const Context& context, ClusterService& cluste
         });
 }
 
+} // namespace
+
+Async<UpdateSurvey> askForUpdates(const Context& context, ClusterService& cluster,
+                                  const UpdateActions& actions, bool refreshesIndex,
+                                  const Variables& more)
+{
+    std::map<NodeId, QStringList> lists;
+    for (const auto& [node, action] : actions) {
+        lists[node] = QStringList{action};
+    }
+    return askHostsForUpdates(context, cluster, lists, refreshesIndex, more);
+}
+
 QString indexRefreshMark(store::Store& store, const ClusterId& cluster)
 {
     return store.setting(indexRefreshKey(cluster), {}).value_or(QString());
@@ -112,18 +140,11 @@ Async<UpdateSurvey> askForVersions(const Context& context, ClusterService& clust
     }
     UpdateActions actions;
     for (const ClusterFileNode& node : cluster.clusterFile().nodes) {
-        if (kindOf(cluster.status()->assessment.kinds, node.id).isUpgraded
-            && !isKept(*cluster.status()->snapshot, node.id)) {
+        if (listsVersions(cluster, node.id)) {
             actions[node.id] = systems::kListVersions;
         }
     }
-    return andThen(askForUpdates(context, cluster, actions, refreshesIndex),
-                   [definition](UpdateSurvey hosts) -> Result<UpdateSurvey> {
-                       for (HostUpdates& host : hosts) {
-                           completePackages(host, definition->components);
-                       }
-                       return hosts;
-                   });
+    return askForUpdates(context, cluster, actions, refreshesIndex);
 }
 
 Async<UpdateSurvey> surveyUpdates(const Context& context, ClusterService& cluster,
@@ -132,9 +153,8 @@ Async<UpdateSurvey> surveyUpdates(const Context& context, ClusterService& cluste
     if (refreshesIndex && cluster.status()->readOnly) {
         return ready<UpdateSurvey>(fail(readOnlyError()));
     }
-    const auto fresh = andThen(cluster.platform().prepare({}), [&context, &cluster](bool) {
-        return refreshSharers(context, cluster);
-    });
+    // The poll examines a host again if its service has restarted, or its findings are old.
+    const auto fresh = refreshSharers(context, cluster);
     return andThen(fresh, [&context, &cluster, refreshesIndex](const StatusPtr&) {
         if (!listsUpdates(cluster.platform().capabilities())) {
             return ready<UpdateSurvey>(fail(
@@ -143,17 +163,14 @@ Async<UpdateSurvey> surveyUpdates(const Context& context, ClusterService& cluste
                     "Updates can be listed only for hosts that are managed through an SSH shell"),
                 Text::tr("Use the product's own console")));
         }
-        UpdateActions actions;
+        std::map<NodeId, QStringList> actions;
         for (const ClusterFileNode& node : cluster.clusterFile().nodes) {
-            actions[node.id] = QStringLiteral("patch-os");
+            actions[node.id].append(QStringLiteral("patch-os"));
+            if (listsVersions(cluster, node.id)) {
+                actions[node.id].append(systems::kListVersions);
+            }
         }
-        return andThen(askForUpdates(context, cluster, actions, refreshesIndex),
-                       [&context, &cluster](const UpdateSurvey& hosts) {
-                           return andThen(askForVersions(context, cluster, false),
-                                          [hosts](const UpdateSurvey& versions) {
-                                              return withPackages(hosts, versions);
-                                          });
-                       });
+        return askHostsForUpdates(context, cluster, actions, refreshesIndex);
     });
 }
 

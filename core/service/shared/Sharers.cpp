@@ -3,7 +3,6 @@
 
 #include "core/base/Async.h"
 #include "core/base/Log.h"
-#include "core/domain/ClusterSize.h"
 #include "core/domain/HostName.h"
 #include "core/service/cluster/ClusterRegistry.h"
 #include "core/system/Folders.h"
@@ -139,7 +138,7 @@ bool needsFreshSharers(const Context& context, const ClusterService& cluster, co
 {
     const StatusPtr status = cluster.status();
     const QString machine = storedMachine(context, status->identity.id, node);
-    if (!isLargeCluster(status->snapshot->nodes.size()) || machine.isEmpty()) {
+    if (machine.isEmpty()) {
         return true;
     }
     const auto mayShare = [&](const ClusterId& id) {

@@ -28,8 +28,8 @@ void rememberMachine(const Context& context, const ClusterId& cluster, const Obs
 
 /// Polls the cluster, and those that may share a host with it.
 [[nodiscard]] Async<StatusPtr> refreshSharers(const Context& context, ClusterService& cluster);
-/// Whether the checks of this node need `refreshSharers`. A large cluster is not polled for each of
-/// its nodes, but only for one whose host may be shared.
+/// Whether the checks of this node need `refreshSharers`. A cluster is not polled for each of its
+/// nodes, but only for one whose host may be shared.
 [[nodiscard]] bool needsFreshSharers(const Context& context, const ClusterService& cluster,
                                      const NodeId& node);
 /// As of the latest polls. Of the nodes of one cluster, at most one is listed for each host.

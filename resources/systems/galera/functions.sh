@@ -62,12 +62,15 @@ start_command() (
 
 # Sets the $server, its $arguments, the $defaults among them, and $options: NAME=VALUE for everything that the next
 # start would get.
-# shellcheck disable=SC2086 # one option a word
 read_options() {
   [ "$kind" != arbiter ] || not_applicable
-  # shellcheck disable=SC2034 # the library reads it
-  unit_text=$(unit_lines)
+  unit_text=''
   unit_read_user
+  read_once 'server arguments defaults options' examine_options "$unit"
+}
+
+# shellcheck disable=SC2086 # one option a word
+examine_options() {
   arguments=$(start_command) || exit
   server=$(printf '%s\n' "$arguments" | head -n 1)
   arguments=$(printf '%s\n' "$arguments" | sed 1d)
@@ -78,8 +81,11 @@ read_options() {
   options=$(printf '%s\n' "$options" "$arguments" | awk -F = 'sub(/^--(loose[-_])?/, "") {
     name = $1; gsub(/_/, "-", name); print name (NF > 1 ? substr($0, length(name) + 1) : "=on") }')
 }
-disk_option() { printf '%s\n' "$options" | value_of "$1"; }
-is_on() { disk_option "$1" | grep -qix 'on\|true\|yes\|[1-9]'; }
+disk_option() { read_value "$1" "$options" && printf '%s\n' "$q_value"; }
+is_on() {
+  read_value "$1" "$options"
+  case $q_value in [oO][nN] | [tT][rR][uU][eE] | [yY][eE][sS] | [1-9]) ;; *) false ;; esac
+}
 # The default is compiled into the program, and differs between distributions.
 data_folder() (
   folder=$(disk_option datadir)
@@ -92,7 +98,7 @@ provider_options() { disk_option wsrep-provider-options | tr -d ' ' | tr ';' '\n
 find_galera() (
   # shellcheck disable=SC2086
   facts=$(service_facts ${unit:-$service_units})
-  unit=$(printf '%s\n' "$facts" | value_of unit)
+  read_value unit "$facts" && unit=$q_value
   case $facts in
     '') exit 0 ;;
     *garb*)

@@ -6,7 +6,9 @@
 # file's passwords stay on the host.
 vrrp_state() (
   pid=$(service_pid "$keepalived_unit") && read -r name <"/proc/$pid/comm" && [ "$name" = keepalived ] || exit
-  folder=$(process_variable "$pid" TMPDIR) tries=0
+  process_read_environment "$pid"
+  read_value TMPDIR "$q_environment"
+  folder=$q_value tries=0
   file=/proc/$pid/root${folder:-/tmp}/keepalived.data
   if [ -z "$(find "$file" -user root -mmin -1 2>/dev/null)" ] || ! grep -q '< Interfaces >' "$file" ||
     ! journalctl -q -n 1 -o cat "_SYSTEMD_UNIT=${keepalived_unit%.service}.service" |
@@ -28,7 +30,8 @@ vrrp_state() (
 
 # FILE [DEPTH]. Prints it without comments, and with the files that it includes.
 vrrp_configuration() (
-  [ -f "$1" ] && [ "${2:-0}" -lt 8 ] && cd "$(dirname "$1")" || exit
+  [ -f "$1" ] && [ "${2:-0}" -lt 8 ] || exit
+  case $1 in */*) cd "${1%/*}/" || exit ;; esac
   awk '{ sub(/[#!].*/, ""); gsub(/"/, ""); gsub(/[{}]/, "\n&\n"); print }' "./${1##*/}" | while read -r word rest; do
     case $word in
       include*) for file in $rest; do vrrp_configuration "$file" $((${2:-0} + 1)); done ;;
@@ -297,8 +300,8 @@ proxy_find() {
 proxy_facts() (
   pid=$1
   process_facts "$pid"
-  name=$(cat "/proc/$pid/comm")
-  ss -Hltnp | grep -F "(\"$name\"," | grep -oE '[^ ]+:[0-9]+ ' | sed 's/^/listens=/; s/ $//'
+  read -r name <"/proc/$pid/comm" || true
+  ss -Hltnp | awk -v user="(\"$name\"," 'index($0, user) { print "listens=" $4 }'
   if [ "$name" = nginx ]; then
     nginx_certificates
   else
@@ -336,7 +339,9 @@ haproxy_files() (
   fi | awk 'last == "-f" || rest; { last = $0 } $0 == "--" { rest = 1 }'
 )
 
-haproxy_configuration() {
+haproxy_configuration() { print_once haproxy_read_configuration "${next_arguments-}" "${pid-}" "$unit"; }
+
+haproxy_read_configuration() {
   haproxy_files | while read -r path; do
     if [ -d "$path" ]; then set -- "$path"/*.cfg; else set -- "$path"; fi
     [ -e "$1" ] || [ ! -d "$path" ] || continue

@@ -5,7 +5,7 @@
 # ---- asking Kubernetes
 
 is_control_plane() { [ "$kind" = control-plane ]; }
-minor_of() { printf '%s\n' "$1" | cut -d . -f 2; }
+minor_of() { set -- "${1#*.}" && printf '%s\n' "${1%%.*}"; }
 joined() { awk 'NF && !seen[$0]++ { printf "%s%s", gap, $0; gap = ", " }'; }
 
 # FILE FIELD
@@ -21,7 +21,7 @@ kubeconfig_field() {
 
 # FILE FIELD. Prints the PEM text that it contains or names.
 kubeconfig_pem() {
-  if q_path=$(kubeconfig_field "$1" "$2"); then cat "$q_path"; else kubeconfig_field "$1" "$2-data" | base64 -d; fi
+  if kubeconfig_field "$1" "$2" >/dev/null; then cat "$q_value"; else kubeconfig_field "$1" "$2-data" | base64 -d; fi
 }
 
 # FILE OPTION… Runs openssl on a certificate, or on that of a kubeconfig.
@@ -70,8 +70,8 @@ cluster_setting() { cluster_configuration | yaml_flatten | value_of "$1"; }
 
 # COMPONENT FLAG [DEFAULT]
 manifest_flag() {
-  sed -n "s/^ *- [\"']\{0,1\}--$2=\([^\"']*\).*/\1/p" "/etc/kubernetes/manifests/$1.yaml" | tail -n 1 | grep . ||
-    printf '%s\n' "${3-}"
+  read_value '' "$(sed -n "s/^ *- [\"']\{0,1\}--$2=\([^\"']*\).*/=\1/p" "/etc/kubernetes/manifests/$1.yaml")"
+  printf '%s\n' "${q_value:-${3-}}"
 }
 
 # In the order in which kubeadm restarts them.
@@ -151,7 +151,11 @@ choose_etcd_member() {
 
 # URL
 addresses_of() (
-  name=$(printf '%s\n' "$1" | sed 's|^[a-z]*://||; s|/.*||; s/:[0-9]*$//; s/[][]//g')
+  name=${1#*://}
+  name=${name%%/*}
+  case ${name##*:} in *[!0-9]*) ;; *) name=${name%:*} ;; esac
+  name=${name#\[}
+  name=${name%\]}
   case $name in
     *:*) echo "$name" ;;
     *[!0-9.]*) getent ahosts "$name" | cut -d ' ' -f 1 | sort -u ;;
@@ -197,13 +201,14 @@ kubeadm_facts() (
     program=$(command -v kubelet) || exit 0
   for tool in curl openssl; do have "$tool" || echo "missing=$tool"; done
   options=$(yaml_flatten </var/lib/kubelet/config.yaml)
-  pki=${pki:-$(dirname "$(echo "$options" | value_of authentication.x509.clientCAFile | grep . ||
-    echo /etc/kubernetes/pki/ca.crt)")}
+  read_value authentication.x509.clientCAFile "$options"
+  pki=${pki:-$(dirname "${q_value:-/etc/kubernetes/pki/ca.crt}")}
+  read_value healthzPort "$options" && port=$q_value
   node_name=$(read_certificate /etc/kubernetes/kubelet.conf -subject | sed -n 's/.*system:node:\([^,/ ]*\).*/\1/p')
   server=$(kubeconfig_field /etc/kubernetes/kubelet.conf server)
   origin=$(program_origin "$program")
   printf '%s\n' unit=kubelet "program=$program" "installed-by=${origin%% *}" "pki=$pki" "node-name=$node_name" \
-    "kubelet-server=$server" "kubelet-port=$(echo "$options" | value_of healthzPort)" \
+    "kubelet-server=$server" "kubelet-port=$port" \
     "packages=$(for name in kubelet kubeadm kubectl; do package_of "$(command -v "$name")" 2>/dev/null; done | xargs)"
   for file in /etc/kubernetes/*.y*ml; do
     awk '/^---/ { if (wanted) exit; text = "" }
@@ -358,7 +363,8 @@ check_manifests() (
 )
 
 # FILE, in JSON or YAML
-flatten_file() { json_flatten 2>/dev/null <"$1" || observe_list cat "$1" | yaml_flatten; }
+flatten_file() { print_once flatten_afresh "$1"; }
+flatten_afresh() { json_flatten 2>/dev/null <"$1" || observe_list cat "$1" | yaml_flatten; }
 
 # A zero stands for the default. kubeadm sets the runtime's socket, and systemd-resolved's file, for each node.
 check_kubelet_settings() (

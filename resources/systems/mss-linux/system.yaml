@@ -75,6 +75,17 @@ probe:
       case $? in 6 | 127) not_verified "curl cannot ask /ping." ;; *) exit 1 ;; esac
 
 preflight:
+  # All hosts must run these two at the same time, so they are the first in the queue.
+  tcp-ports:
+    title: The TCP ports are open between the nodes
+    before: [measure]
+    run: mss_tcp
+    cure: Open the ports in the firewalls on and between the hosts.
+  udp-port:
+    title: The UDP port is open between the nodes
+    before: [measure]
+    run: mss_udp
+    cure: Open the ports in the firewalls on and between the hosts.
   space:
     title: There is enough space where the product is installed
     before: [install]
@@ -152,16 +163,6 @@ preflight:
     severity: info
     run: mss_optional_ports
     cure: Free and open port 3000 if you use the Security Proxy, and port 8001 if you use single sign-on through IIS.
-  tcp-ports:
-    title: The TCP ports are open between the nodes
-    before: [measure]
-    run: mss_tcp
-    cure: Open the ports in the firewalls on and between the hosts.
-  udp-port:
-    title: The UDP port is open between the nodes
-    before: [measure]
-    run: mss_udp
-    cure: Open the ports in the firewalls on and between the hosts.
   not-installed:
     title: MSS is not installed yet
     before: [prepare-installer]

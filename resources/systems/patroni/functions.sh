@@ -12,59 +12,70 @@ patroni_api() {
 patroni_configuration() {
   [ -e "$2" ] || sed -zn 's/^PATRONI_CONFIGURATION=//p' "/proc/$1/environ" | tr -d '\0' | yaml_flatten
   for part in "$2" "${2:-/dev/null}"/*.y*ml; do [ ! -f "$part" ] || yaml_flatten <"$part"; done
-  tr '\n\0' ' \n' <"/proc/$1/environ" | patroni_variables_as_keys
+  process_read_environment "$1"
+  patroni_variables_as_keys "$q_environment"
 }
 
-# It replaces the calling shell, which saves each poll a process, so it belongs in a pipeline.
+# VARIABLES
 patroni_variables_as_keys() {
-  exec awk -F = '
+  has_line_starting PATRONI_ "$1" || return 0
+  printf '%s\n' "$1" | awk -F = '
     sub(/^PATRONI_/, "") { name = tolower($1); sub(/_/, ".", name); print name substr($0, length(name) + 1) }'
-}
-
-# TEXT FUNCTION. Calls it with each line that is not empty. A pipe would need a subshell, and bash 4 writes a
-# here-document to disk.
-each_line() {
-  line_flags=$- line_separators=$IFS IFS='
-'
-  set -f
-  for line in $1; do "$2" "$line"; done
-  IFS=$line_separators
-  case $line_flags in *f*) ;; *) set +f ;; esac
 }
 
 # KEY… Sets $option to the first that has a value. These functions need $pid and its $configuration.
 patroni_lookup() {
   for option_key; do
-    option=''
-    each_line "$configuration" patroni_note_option
+    read_value "$option_key" "$configuration"
+    option=$q_value
     [ -z "$option" ] || return 0
   done
   return 1
 }
-patroni_note_option() { case $1 in "$option_key="*) option=${1#*=} ;; esac }
 
 patroni_option() { patroni_lookup "$@" && printf '%s\n' "$option"; }
-patroni_file() { ! patroni_lookup "$@" || process_path "$pid" "$option" || true; }
-patroni_listener() {
-  patroni_option "$1" | sed -E 's/,.*:/:/; s/^(0\.0\.0\.0|\*)?(:[0-9]+)?$/127.0.0.1\2/; s/^\[?::\]?:/[::1]:/'
+patroni_file() { patroni_lookup_file "$@" && print_line "$option"; }
+
+# KEY… Sets $option to the host's path of that file, or empties it.
+patroni_lookup_file() {
+  patroni_lookup "$@" || return 0
+  process_read_path "$pid" "$option" || true
+  option=$q_path
 }
+
+# KEY. Sets $option to the first address of that listener, as this host reaches it.
+patroni_lookup_listener() {
+  patroni_lookup "$1" || return 0
+  case $option in *,*:*) option=${option%%,*}:${option##*:} ;; esac
+  case $option in
+    0.0.0.0 | '*') option=127.0.0.1 ;;
+    0.0.0.0:* | '*':* | :[0-9]*) option=127.0.0.1:${option#*:} ;;
+    :::* | '[::]:'*) option="[::1]:${option##*:}" ;;
+  esac
+}
+
+patroni_is_true() { case $1 in [tT][rR][uU][eE] | [yY][eE][sS] | [oO][nN]) ;; *) false ;; esac }
 
 # Prints the section of the configuration that names Patroni's store.
 patroni_store_name() {
-  printf '%s\n' "$configuration" | sed -En 's/^(etcd3?|consul|zookeeper|exhibitor|kubernetes|raft)\..*/\1/p' | sort |
-    head -n 1
+  for store in consul etcd etcd3 exhibitor kubernetes raft zookeeper; do
+    ! has_line_starting "$store." "$configuration" || { echo "$store" && break; }
+  done
 }
 
 # Prints the URL and files with which the REST API answers, or else the likeliest ones.
 patroni_connect() (
-  served=$(patroni_file restapi.certfile) \
-  insecure=${insecure:-$(patroni_option ctl.insecure | sed -En 's/^(true|yes|on)$/true/Ip')}
-  [ -n "$cert_file" ] || [ "$(patroni_option restapi.verify_client)" != required ] ||
-    cert_file=$(patroni_file ctl.certfile restapi.certfile) \
+  patroni_lookup_file restapi.certfile && served=$option
+  if [ -z "$insecure" ] && patroni_lookup ctl.insecure && patroni_is_true "$option"; then insecure=true; fi
+  if [ -z "$cert_file" ] && patroni_lookup restapi.verify_client && [ "$option" = required ]; then
+    cert_file=$(patroni_file ctl.certfile restapi.certfile)
     key_file=${key_file:-$(patroni_file ctl.keyfile restapi.keyfile)}
-  authority=${ca_file:-$(patroni_file ctl.cacert restapi.cafile)} scheme=http${served:+s}
-  set -- "${endpoint:-$scheme://$(patroni_listener restapi.listen)}" \
-    "${endpoint:-$scheme://$(patroni_option restapi.connect_address)}"
+  fi
+  patroni_lookup_file ctl.cacert restapi.cafile && authority=${ca_file:-$option}
+  scheme=http${served:+s}
+  patroni_lookup_listener restapi.listen && set -- "${endpoint:-$scheme://$option}"
+  patroni_lookup restapi.connect_address || true
+  set -- "$1" "${endpoint:-$scheme://$option}"
   printf '%s\n' "insecure=$insecure" "cert-file=$cert_file" "key-file=$key_file" "endpoint=$1" "ca-file=$authority"
   # With an expired certificate, neither URL answers.
   [ -z "$served" ] || [ "$insecure" = true ] ||
@@ -92,40 +103,45 @@ postgres_file() (
 
 # Prints them as etcd_certificates does. Without a certificate under ctl, the members present the REST
 # API's to each other.
-patroni_certificates() (
-  url=https://$(patroni_listener restapi.listen) client=$(patroni_file ctl.certfile)
-  server="key=$(patroni_file restapi.keyfile restapi.certfile)|served=$url"
-  server="$server|names=$url,https://$(patroni_option restapi.connect_address restapi.listen)"
-  case $client:$(patroni_option restapi.verify_client) in
-    :required | :optional) server="$server|usages=server,client" ;;
-  esac
-  printf 'certificate=%s\n' "server|$(patroni_file restapi.certfile)|$server|trusted-by=CA" \
-    "CA|$(patroni_file restapi.cafile)" "CA|$(patroni_file ctl.cacert)" \
-    "client|$client|key=$(patroni_file ctl.keyfile ctl.certfile)|usages=client|trusted-by=CA" \
+patroni_certificates() {
+  patroni_lookup_listener restapi.listen && url=https://$option
+  patroni_lookup_file ctl.certfile && client=$option
+  patroni_lookup_file restapi.keyfile restapi.certfile && server="key=$option|served=$url"
+  patroni_lookup restapi.connect_address restapi.listen || true
+  server="$server|names=$url,https://$option"
+  patroni_lookup restapi.verify_client || true
+  case $client:$option in :required | :optional) server="$server|usages=server,client" ;; esac
+  patroni_lookup_file restapi.certfile && set -- "server|$option|$server|trusted-by=CA"
+  patroni_lookup_file restapi.cafile && set -- "$@" "CA|$option"
+  patroni_lookup_file ctl.cacert && set -- "$@" "CA|$option"
+  patroni_lookup_file ctl.keyfile ctl.certfile
+  printf 'certificate=%s\n' "$@" "client|$client|key=$option|usages=client|trusted-by=CA" \
     "client|$cert_file|key=${key_file:-$cert_file}|usages=client|trusted-by=CA" \
     "${dcs%3} CA|$etcd_ca_file" \
     "${dcs%3} client|$etcd_cert_file|key=${etcd_key_file:-$etcd_cert_file}|usages=client|trusted-by=${dcs%3} CA"
-)
+}
 
 # Prints PostgreSQL's programs, package and certificates, and whether this replica is configured to stay behind.
 patroni_database() (
-  data=$(patroni_file postgresql.data_dir) folder=$(patroni_file postgresql.config_dir postgresql.data_dir)
-  server=$(sed 's/ .*//; q' "$data/postmaster.opts")
+  patroni_lookup_file postgresql.data_dir && data=$option
+  patroni_lookup_file postgresql.config_dir postgresql.data_dir && folder=$option
+  server=''
+  read -r server _ <"$data/postmaster.opts" || true
   printf '%s\n' "bin-dir=${server%/*}"
-  package_owner "$server" | sed 's/.* /postgresql-package=/'
-  printf '%s\n' "cannot-major=$(major_unsupported)"
-  {
-    printf '%s\n' "$configuration" | sed -n 's/^postgresql\.[a-z_]*\.//p'
-    cat "$data/postgresql.auto.conf"
-  } |
-    sed -n "s/^recovery_min_apply_delay *= *'\{0,1\}0*[1-9].*/delayed=yes/p"
+  ! package=$(package_owner "$server") || printf '%s\n' "postgresql-package=${package#* }"
+  printf 'cannot-major=%s\n' "$(major_unsupported)"
+  printf '%s\n' "$configuration" |
+    sed -En "s/^(postgresql\.[a-z_]*\.)?recovery_min_apply_delay *= *'?0*[1-9].*/delayed=yes/p" - \
+      "$data/postgresql.auto.conf"
+  patroni_lookup_file postgresql.custom_conf
   configuration=$configuration$(
     printf '\nssl_cert_file=server.crt\nssl_key_file=server.key\n'
     sed -En "s/^\s*(ssl[a-z_]*)[ =]+'?([^'#]*[^'#[:space:]])?.*/\1=\2/p" "$folder/postgresql.base.conf" \
-      "$(patroni_file postgresql.custom_conf)" "$folder/postgresql.conf" "$data/postgresql.auto.conf"
+      "$option" "$folder/postgresql.conf" "$data/postgresql.auto.conf"
   )
-  patroni_option ssl | grep -qixE 'on|true|yes|1' || exit 0
-  url=postgresql://$(patroni_listener postgresql.listen | sed '/:[0-9]*$/!s/$/:5432/') \
+  patroni_lookup ssl && { patroni_is_true "$option" || [ "$option" = 1 ]; } || exit 0
+  patroni_lookup_listener postgresql.listen
+  case ${option##*]} in *:*) url=postgresql://$option ;; *) url=postgresql://$option:5432 ;; esac
   replica=postgresql.authentication.replication
   server_fields="served=$url|trusted-by=PostgreSQL replication CA"
   printf 'certificate=PostgreSQL %s\n' "server|$url" "CA|$(postgres_file ssl_ca_file)" \
@@ -158,17 +174,34 @@ patroni_stopped_unit() (
     done | head -n 1
 )
 
-patroni_find() (
+patroni_find() {
   if pid=$(process_find patroni patroni.py); then
     process_examine "$pid" patroni_facts || true
   else
-    patroni_facts ''
+    (patroni_facts '')
   fi
-)
+}
+
+# ARGUMENT of Patroni. The first that is no option names its configuration.
+patroni_note_file() { case $file:$1 in :[!-]*) process_read_path "$pid" "$1" && file=$q_path ;; esac }
+
+# Prints the URLs of etcd in Patroni's configuration, with a space after each.
+patroni_store_urls() {
+  patroni_lookup "$dcs.protocol" && [ "$option" = https ] || option=http
+  printf '%s\n' "$configuration" | awk -v scheme="$option" '
+    sub(/^etcd3?\.(hosts?|hosts\.[0-9]+|url|proxy)=/, "") {
+      gsub(/["\047, ]+/, " ")
+      for (n = 1; n <= NF; n++) {
+        if ((url = $n) == "[" || url == "]") continue
+        sub(/[^\/]*@/, "", url); sub(/\/$/, "", url)
+        printf "%s%s%s ", url ~ /^https?:/ ? "" : scheme "://", url, url ~ /:[0-9]+$/ ? "" : ":2379"
+      }
+    }'
+}
 
 # PID, which is empty if Patroni is stopped. Prints NAME=VALUE lines for discovery.
-# Those about this host's etcd member start with "etcd-".
-patroni_facts() (
+# Those about this host's etcd member start with "etcd-". It ends the calling shell.
+patroni_facts() {
   pid=$1
   have curl || echo 'problem=curl is not installed.'
   for pair in "config-file=$config_file" "program=$program" "ca-file=$ca_file" "cert-file=$cert_file" \
@@ -177,9 +210,9 @@ patroni_facts() (
   done
   dcs=etcd urls=
   if [ -n "$pid" ]; then
-    process_facts "$pid"
-    path=${program:-$(process_program "$pid")} \
-    file=$(process_path "$pid" "$(process_arguments "$pid" | grep -m 1 '^[^-]')")
+    process_print_facts "$pid"
+    path=${program:-$path} file=''
+    each_line "$q_arguments" patroni_note_file
     case ${path##*/} in
       *python*)
         path=$(program_beside "$(head -zn 1 "/proc/$pid/cmdline" | tr -d '\0')" patroni)
@@ -188,14 +221,13 @@ patroni_facts() (
     esac
     configuration=$(patroni_configuration "$pid" "$file")
     dcs=$(patroni_store_name)
-    urls=$(printf '%s\n' "$configuration" | sed -En 's/^etcd3?\.(hosts?|hosts\.[0-9]+|url|proxy)=//p' |
-      tr -s "\"', " '\n' |
-      sed -E "/^[][]?\$/d; s|[^/]*@||; s|/\$||; /:[0-9]+\$/!s/\$/:2379/
-        /^https?:/!s|^|$(patroni_option "$dcs.protocol" | grep -x https || echo http)://|")
-    : "${etcd_ca_file:=$(patroni_file "$dcs.cacert")}" "${etcd_cert_file:=$(patroni_file "$dcs.cert")}" \
-      "${etcd_key_file:=$(patroni_file "$dcs.key")}"
-    printf '%s\n' "config-file=$file" "member-name=$(patroni_option name)" "dcs=${dcs%3}" \
-      "patronictl=$(program_beside "$path" patronictl)" "etcd-endpoint=$(printf %s "$urls" | tr '\n' ' ')" \
+    urls=$(patroni_store_urls)
+    patroni_lookup_file "$dcs.cacert" && etcd_ca_file=${etcd_ca_file:-$option}
+    patroni_lookup_file "$dcs.cert" && etcd_cert_file=${etcd_cert_file:-$option}
+    patroni_lookup_file "$dcs.key" && etcd_key_file=${etcd_key_file:-$option}
+    patroni_lookup name || true
+    printf '%s\n' "config-file=$file" "member-name=$option" "dcs=${dcs%3}" \
+      "patronictl=$(program_beside "$path" patronictl)" "etcd-endpoint=${urls% }" \
       "etcd-ca-file=$etcd_ca_file" "etcd-cert-file=$etcd_cert_file" "etcd-key-file=$etcd_key_file"
     patroni_certificates
     [ -z "$config_file" ] ||
@@ -209,23 +241,24 @@ patroni_facts() (
       "elsewhere=$([ -z "$unit" ] || (unit='' process_find patroni))"
   fi
   [ "${dcs%3}" = etcd ] || exit 0
-  found=$(patroni_etcd "$etcd_endpoint" etcd_find)
+  found=$(patroni_use_etcd "$etcd_endpoint" && etcd_find)
   [ -n "$found" ] || {
     echo "etcd-stopped=$(patroni_stopped_unit etcd)"
     exit
   }
   # The etcd on this host may serve something else.
-  ours=$(patroni_voters "$urls" 2>/dev/null | value_of header.cluster_id)
-  configuration=$found
-  etcd_ca_file=$(patroni_option ca-file) etcd_cert_file=$(patroni_option cert-file) \
-  etcd_key_file=$(patroni_option key-file)
-  own=$(patroni_voters "$(patroni_option endpoint)" 2>/dev/null | value_of header.cluster_id)
+  read_value header.cluster_id "$(patroni_voters "$urls" 2>/dev/null)" && ours=$q_value
+  read_value ca-file "$found" && etcd_ca_file=$q_value
+  read_value cert-file "$found" && etcd_cert_file=$q_value
+  read_value key-file "$found" && etcd_key_file=$q_value
+  read_value endpoint "$found"
+  read_value header.cluster_id "$(patroni_voters "$q_value" 2>/dev/null)" && own=$q_value
   [ "${ours:-$own}" = "${own:-$ours}" ] || {
     echo etcd-unrelated=yes
     exit
   }
   printf '%s\n' "$found" | sed 's/|trusted-by=/&etcd /; s/^certificate=/&etcd /; t; s/^/etcd-/'
-)
+}
 
 # URL COMMAND… Calls one of the library's functions for etcd.
 patroni_etcd() (
@@ -250,7 +283,7 @@ patroni_voters() {
     reply=$(etcd_members) ||
       case $? in 1) reply=$(etcd_http /v2/members -f) ;; *) false ;; esac &&
       {
-        printf '%s\n' "$reply" | json_flatten
+        printf '%s\n' "$reply" | exec_json_flatten
         exit
       }
     [ $? != 22 ] || status=22
@@ -293,6 +326,8 @@ patroni_note_voter() {
 
 # Takes over the variables of the Patroni with $pid.
 patroni_export() {
+  process_read_environment "$pid"
+  has_line_starting PATRONI_ "$q_environment" || return 0
   eval "$(LC_ALL=C sed -zn "s/'/'\\\\''/g; s/^\(PATRONI_[A-Z0-9_]*\)=\(.*\)/export \1='\2'/p" "/proc/$pid/environ" |
     tr '\0' '\n')"
 }
@@ -331,7 +366,7 @@ patroni_members() { patroni_api -f --url "$endpoint/cluster" | patroni_listed | 
 
 # The same for the list on standard input, unsorted. A missing URL becomes "-".
 patroni_listed() {
-  json_flatten | awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
+  exec_json_flatten | awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
     END { for (i = 0; (m = "members." i ".") "name" in v; i++) {
       priority = v[m "tags.failover_priority"] == "" ? 1 : v[m "tags.failover_priority"] + 0
       barred = priority <= 0 || v[m "tags.nofailover"] !~ /^(false)?$/ ||
@@ -343,8 +378,11 @@ patroni_listed() {
 }
 
 # URL. Prints the names of those that stream from this member.
-patroni_followers() {
-  patroni_api -f --url "$1/patroni" | json_flatten | awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
+patroni_followers() { patroni_api -f --url "$1/patroni" | exec_json_flatten | patroni_followers_in; }
+
+# The same for the flattened status on standard input. It belongs in a pipeline.
+patroni_followers_in() {
+  exec awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
     END {
       for (i = 0; (r = "replication." i ".") "state" in v; i++)
         if (v[r "state"] == "streaming") print v[r "application_name"]
@@ -367,7 +405,12 @@ patroni_check() {
 # Sets $pid, $configuration, and PostgreSQL's $data, $folder (of its configuration), $bin and $owner.
 # Patroni may be stopped.
 patroni_read() {
-  pid=$(service_pid) || pid=$$
+  read_once 'pid configuration data folder bin owner' patroni_read_afresh "$unit" "$config_file" "$bin_dir" || return
+  [ "$pid" != self ] || pid=$$
+}
+
+patroni_read_afresh() {
+  if service_read_pid; then pid=$q_property; else pid=$$; fi
   configuration=$(patroni_configuration "$pid" "$config_file")
   patroni_lookup postgresql.data_dir || true
   data=$option
@@ -377,7 +420,8 @@ patroni_read() {
   patroni_lookup postgresql.bin_dir ||
     option=${bin_dir:-$(sed -n '1s|/[^/ ]* .*||p' "$data/postmaster.opts" 2>/dev/null)} || true
   bin=$option
-  [ -f "$data/PG_VERSION" ] && owner=$(stat -Lc %u "$data")
+  [ -f "$data/PG_VERSION" ] && owner=$(stat -Lc %u "$data") || return
+  [ "$pid" != $$ ] || pid=self # each check is another process
 }
 
 # A major upgrade changes the paths in Patroni's file. It may have been a colleague's, so the host is asked.
@@ -404,15 +448,15 @@ patroni_needs_database() {
   not_verified "$config_file names no data folder that contains a database."
 }
 
-postgres_is_up() { [ "$(patroni_status state)" = running ]; }
+postgres_is_up() { patroni_read_status state && [ "$status_value" = running ]; }
 
 # CHECK. For what a restart would interrupt. A server that is down has none of that, so its repair needs no consent.
-postgres_check_if_up() (
+postgres_check_if_up() {
   status=0
   (patroni_needs_database && "$1") || status=$?
   [ "$status" != 213 ] || postgres_is_up || not_applicable
-  exit "$status"
-)
+  return "$status"
+}
 
 # REASON. Ends a check to which PostgreSQL gave no answer. Only a server that is down has an excuse.
 postgres_unanswered() {
@@ -421,22 +465,13 @@ postgres_unanswered() {
 }
 
 # NAME ARGUMENT… Runs one of PostgreSQL's programs as its user. This and the other postgres functions need patroni_read.
-postgres_run() (
+postgres_run() (postgres_exec "$@")
+
+# The same in place of the calling shell.
+postgres_exec() {
   tool=$bin/$1
   shift
-  cd / && [ "$owner" != 0 ] && run_as "$owner" "$tool" "$@"
-)
-
-# LINE of Patroni's configuration
-postgres_export_login() {
-  case ${1#postgresql.authentication.} in
-    superuser.user=* | superuser.username=*) export PGUSER="${1#*=}" ;;
-    superuser.password=*) export PGPASSWORD="${1#*=}" ;;
-    superuser.sslmode=*) export PGSSLMODE="${1#*=}" ;;
-    superuser.sslcert=*) export PGSSLCERT="${1#*=}" ;;
-    superuser.sslkey=*) export PGSSLKEY="${1#*=}" ;;
-    superuser.sslrootcert=*) export PGSSLROOTCERT="${1#*=}" ;;
-  esac
+  cd / && [ "$owner" != 0 ] && exec_as "$owner" "$tool" "$@"
 }
 
 # Sets the server's $host, $number and $socket, and exports the login with which Patroni signs in there.
@@ -453,35 +488,47 @@ postgres_sign_in() {
   case $host in '*' | 0.0.0.0 | ::) host=localhost ;; esac
   ! patroni_lookup postgresql.listen || case $option in *,127.0.0.1* | *,localhost*) host=localhost ;; esac
   ! patroni_lookup postgresql.use_unix_socket || case $option in [tTyY]* | on) host=${socket:-$host} ;; esac
-  each_line "$configuration" postgres_export_login
+  postgres_sign_in_as superuser
 }
 
 # STATEMENT [SECONDS [DATABASE]]. Signs in as Patroni does.
-postgres_query() (
+postgres_query() (postgres_exec_query "$@")
+
+# The same in place of the calling shell.
+postgres_exec_query() {
   connect_seconds=4 query_seconds=${2:-2}
   postgres_sign_in
   export PGCONNECT_TIMEOUT="$connect_seconds" PGAPPNAME=quorate \
     PGOPTIONS="-c statement_timeout=${query_seconds}s -c search_path=pg_catalog" LC_ALL=C
   patroni_lookup postgresql.database || option=postgres
   export PGDATABASE="${3:-$option}"
-  postgres_run psql -XwAtq -h "$host" -p "$number" -c "$1"
-)
+  postgres_exec psql -XwAtq -h "$host" -p "$number" -c "$1"
+}
 
 # QUERY. Prints its rows, which have one column. No answer is never taken for no rows.
-postgres_rows() (
-  rows=$(postgres_query "select 'asked' union all ($1)" "${q_request_seconds:-2}") || rows=''
-  [ -n "$rows" ] || postgres_unanswered "PostgreSQL runs, but cannot be asked."
+postgres_rows() {
+  rows=$(postgres_exec_query "select 'asked' union all ($1)" "${q_request_seconds:-2}") || rows=''
+  [ "$rows" != asked ] || return 0
+  [ -n "$rows" ] || (postgres_unanswered "PostgreSQL runs, but cannot be asked.") || return
   printf '%s\n' "$rows" | sed '0,/^asked$/{//d}'
-)
+}
 
 # HOST:PORT SECONDS. It needs no password, and also works with a pooler.
 postgres_accepts() (
-  said=$(postgres_run pg_isready -h "$(echo "${1%:*}" | tr -d '[]')" -p "${1##*:}" -t "$2") || refused=yes
-  printf '%s\n' "$said" | grep . && [ -z "${refused-}" ]
+  host=${1%:*}
+  host=${host#\[}
+  said=$(postgres_exec pg_isready -h "${host%\]}" -p "${1##*:}" -t "$2") || refused=yes
+  print_line "$said"
+  [ -n "$said" ] && [ -z "${refused-}" ]
 )
 
 # NAME. Prints its value in the files on disk. PostgreSQL fails if it rejects any of them.
-postgres_setting() { postgres_run postgres -C "$1" -D "$data" --config-file="$folder/postgresql.conf"; }
+postgres_setting() { postgres_read_setting "$1" && printf '%s\n' "$q_output"; }
+
+# The same in $q_output.
+postgres_read_setting() {
+  read_once q_output read_output postgres_exec postgres -C "$1" -D "$data" --config-file="$folder/postgresql.conf"
+}
 
 # Sets $postmaster. It asks nothing, because the server may hang.
 postgres_runs_as_primary() {
@@ -544,7 +591,7 @@ patroni_service() {
     where pg_is_in_recovery() and not active and not temporary and restart_lsn is not null
       and to_jsonb(s) ->> 'synced' is distinct from 'true'
       and not exists (select from pg_stat_activity where backend_type like 'pg_failover_slots%'))"
-  facts=$(postgres_query "select unnest(array['Standbys=' || current_setting('synchronous_standby_names'),
+  facts=$(postgres_exec_query "select unnest(array['Standbys=' || current_setting('synchronous_standby_names'),
     'Commit=' || current_setting('synchronous_commit'), 'ReadOnly=' || current_setting('default_transaction_read_only'),
     'Synchronous=' || (select count(*) from pg_stat_replication where sync_state in ('sync', 'quorum')),
     'Free=' || current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
@@ -592,7 +639,7 @@ patroni_await_start() (
   watch_seconds=60 failing_seconds=12 failed='' started=$(date +%s)
   while now=$(date +%s) && [ "$now" -lt $((started + watch_seconds)) ]; do
     [ -n "$(service_property Job)" ] || service_check || exit
-    case $(patroni_api --url "$endpoint/patroni" 2>/dev/null | json_flatten | value_of state) in
+    case $(patroni_api --url "$endpoint/patroni" 2>/dev/null | exec_json_flatten | value_of state) in
       running) exit 0 ;;
       *failed* | crashed | stopped)
         if [ "$now" -ge $((${failed:=$now} + failing_seconds)) ] && patroni_read &&
@@ -606,14 +653,16 @@ patroni_await_start() (
 )
 
 # Prints the address of the connection pooler on this host, also if it should run but does not.
-patroni_pooler() (
-  if pid=$(unit='' process_find pgbouncer odyssey); then
+# It belongs in a substitution.
+patroni_pooler() {
+  unit=''
+  if pid=$(process_find pgbouncer odyssey); then
     ss -Hltnp | awk -v pid="pid=$pid," 'index($0, pid) { print $4 }' | LC_ALL=C sort | head -n 1
   elif systemctl -q is-enabled pgbouncer 2>/dev/null; then
     awk -F '[ \t=,]+' '$1 == "listen_addr" { host = $2 } $1 == "listen_port" { port = $2 }
       END { if (host != "") print host ":" (port ? port : 6432) }' /etc/pgbouncer/pgbouncer.ini
   fi
-)
+}
 
 # FORMAT URL… Requests them with one curl, and prints the format for each. Before version 7.68, curl takes them in turn.
 patroni_ask_each() {
@@ -670,18 +719,39 @@ patroni_poll_member() {
 
 # PATH. Prints the reply as KEY=VALUE lines. A Patroni that is down gives a plain failure; any other lack of a
 # reply is unknown.
-patroni_ask() (
-  code=0
-  reply=$(patroni_api --url "$endpoint/$1" 2>&1) || code=$?
-  case $code in 7 | 52 | 56) exit 1 ;; esac
-  printf '%s\n' "$reply" | json_flatten | grep . || fail_unknown "Patroni gave no valid reply at $endpoint/$1. $reply"
-)
+patroni_ask() { patroni_read_reply "$1" && printf '%s\n' "$reply_lines"; }
+patroni_read_reply() { read_once reply_lines patroni_fetch_reply "$1" "$endpoint"; }
+
+patroni_fetch_reply() {
+  reply_lines='' reply_code=0
+  reply_text=$(patroni_api --url "$endpoint/$1" 2>&1) || reply_code=$?
+  case $reply_code in 7 | 52 | 56) return 1 ;; esac
+  reply_lines=$(printf '%s\n' "$reply_text" | exec_json_flatten) || true
+  [ -n "$reply_lines" ] || (fail_unknown "Patroni gave no valid reply at $endpoint/$1. $reply_text")
+}
+
+# KEY. Succeeds if this mode is on in the configuration that patroni_read_reply has read.
+patroni_is_synchronous() {
+  read_value "$1" "$reply_lines"
+  case $q_value in 1 | [qQ][uU][oO][rR][uU][mM]) ;; *) patroni_is_true "$q_value" ;; esac
+}
+
+# KEY. Sets $status_value, which is empty if Patroni gives no reply.
+patroni_read_status() {
+  patroni_read_reply patroni || true
+  read_value "$1" "$reply_lines"
+  status_value=$q_value
+}
+
+patroni_status() { patroni_read_status "$1" && printf '%s\n' "$status_value"; }
 
 patroni_leads() {
-  [ "$kind" != witness ] && patroni_status role >/dev/null &&
-    patroni_api -f -o /dev/null --url "$endpoint/leader" 2>/dev/null
+  [ "$kind" != witness ] && patroni_read_status role &&
+    read_once q_output read_output patroni_ask_code "$endpoint/leader" && [ "$q_output" = 200 ]
 }
-patroni_status() { patroni_ask patroni | value_of "$1"; }
+
+# URL. Prints the HTTP status.
+patroni_ask_code() { patroni_api -o /dev/null -w '%{http_code}' --url "$1" 2>/dev/null; }
 
 # Prints the settings that wait for a restart with a lower value. A replica cannot use that before the primary does.
 postgres_lowered() {
@@ -755,19 +825,22 @@ patroni_keeps_data() { printf '%s\n' "$configuration" | grep -qiE '^postgresql\.
 
 # ROLE. Exports Patroni's login for "replication" or "superuser".
 postgres_sign_in_as() {
-  login_keys='user|password|sslmode|sslcert|sslkey|sslrootcert'
-  eval "$(printf '%s\n' "$configuration" | sed -En "s/'/'\\\\''/g; s/$1\.username=/$1.user=/
-    s/^(postgresql\.authentication\.)?$1\.($login_keys)=(.*)/export PG\U\2\E='\3'/p")"
+  for login_key in user:PGUSER username:PGUSER password:PGPASSWORD sslmode:PGSSLMODE sslcert:PGSSLCERT sslkey:PGSSLKEY \
+    sslrootcert:PGSSLROOTCERT; do
+    ! patroni_lookup "$1.${login_key%:*}" "postgresql.authentication.$1.${login_key%:*}" ||
+      export "${login_key#*:}=$option"
+  done
 }
 
 # HOST:PORT ROLE REPLICATION STATEMENT. Signs in to another member with Patroni's account for that role.
 postgres_ask_member() (
-  connect_seconds=5
+  connect_seconds=5 host=${1%:*}
+  host=${host#\[}
   postgres_sign_in_as "$2"
-  PGDATABASE=$(patroni_option postgresql.database) || PGDATABASE=postgres
-  export PGCONNECT_TIMEOUT="$connect_seconds" PGAPPNAME=quorate PGDATABASE LC_ALL=C
+  patroni_lookup postgresql.database || option=postgres
+  export PGCONNECT_TIMEOUT="$connect_seconds" PGAPPNAME=quorate PGDATABASE="$option" LC_ALL=C
   [ -n "${owner-}" ] || owner=$(id -u "$(service_property User)")
-  postgres_run psql -XwAtq -h "$(echo "${1%:*}" | tr -d '[]')" -p "${1##*:}" -d "replication=$3" -c "$4"
+  postgres_exec psql -XwAtq -h "${host%\]}" -p "${1##*:}" -d "replication=$3" -c "$4"
 )
 
 patroni_need_running() {
@@ -912,17 +985,25 @@ patroni_reinitialise() (
 # Prints the packages that an update of the operating system holds back: Patroni's and etcd's.
 patroni_packages() (
   echo "$packages"
-  if pid=$(patroni_etcd '' etcd_pid); then program_origin "$(process_program "$pid")" | cut -d ' ' -f 2; fi
+  patroni_use_etcd ''
+  pid=$(etcd_pid) || exit 0
+  origin=$(program_origin "$(process_program "$pid")")
+  echo "${origin#* }"
 )
 
 # Prints the running version, such as 15.4.
-postgres_version() { patroni_status server_version | sed -En 's/^([0-9]{2})0*([0-9]+)$/\1.\2/p'; }
+postgres_version() {
+  patroni_read_status server_version
+  case $status_value in
+    [1-9][0-9][0-9][0-9][0-9][0-9]) echo "$((status_value / 10000)).$((status_value % 10000))" ;;
+  esac
+}
 
-patroni_product() (
-  if [ "$kind" != witness ] && running=$(postgres_version | grep .); then
-    echo "product=Patroni $(patroni_status patroni.version), PostgreSQL $running"
-  fi
-)
+patroni_product() {
+  [ "$kind" != witness ] || return 0
+  running=$(postgres_version)
+  [ -z "$running" ] || echo "product=Patroni $(patroni_status patroni.version), PostgreSQL $running"
+}
 
 # Fails unless the server runs the program that is installed.
 postgres_is_current() (
@@ -990,10 +1071,10 @@ postgres_no_transactions() (
   [ -z "$found" ] || die "$found"
 )
 
-postgres_no_long_transactions() (
+postgres_no_long_transactions() {
   long_seconds=15
   postgres_no_transactions "$long_seconds"
-)
+}
 
 # UPDATE (true or false). Lists or updates the outdated extensions of every database.
 postgres_extensions() (

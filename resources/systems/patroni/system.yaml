@@ -251,11 +251,12 @@ preflight:
       [ -e "$config_file" ] || die "$config_file does not exist."
       patroni_check_files
       with_next_program patroni_validate || exit
-      ! is_occasion roll-back && status=$(patroni_ask patroni) && postgres_is_up || exit 0
+      ! is_occasion roll-back && postgres_is_up || exit 0
       [ -f "$data/postmaster.pid" ] || die "$config_file names the data folder \"$data\", which PostgreSQL is not using."
       for field in scope name; do
-        running=$(printf '%s\n' "$status" | value_of "patroni.$field")
-        [ -z "$running" ] || [ "$running" = "$(patroni_option "$field" || echo "$running")" ] || die "$config_file changes the $field; Patroni is running with \"$running\"."
+        patroni_read_status "patroni.$field"
+        [ -n "$status_value" ] && patroni_lookup "$field" || continue
+        [ "$status_value" = "$option" ] || die "$config_file changes the $field; Patroni is running with \"$status_value\"."
       done
     cure: Correct the configuration, and test it with patroni --validate-config.
   restored-paths:
@@ -276,8 +277,8 @@ preflight:
       [ ! -e "$data/recovery.conf" ] || [ "$(cut -d . -f 1 "$data/PG_VERSION")" -lt 12 ] || die "PostgreSQL does not start while $data/recovery.conf exists."
       for file in "$data/postgresql.auto.conf" "$folder/postgresql.conf"; do
         [ -e "$file" ] || [ "${file##*/}" = postgresql.conf ] || continue
-        observe_list cat "$file" | grep -E "^\s*recovery_target(_(name|time|xid|lsn))?\s*=\s*'?[^' ]" || continue
-        die "That setting is in $file."
+        found=$(observe_list sed -En "/^\s*recovery_target(_(name|time|xid|lsn))?\s*=\s*'?[^' ]/p" "$file") || exit
+        [ -z "$found" ] || { printf '%s\n' "$found" && die "That setting is in $file."; }
       done
     cure: Remove the file or setting, unless a backup or recovery is in progress.
   database-tools:
@@ -293,10 +294,11 @@ preflight:
     title: The etcd member on this host can start again
     run: |
       case $kind in *database) not_applicable ;; esac
-      unit=$(if pid=$(patroni_etcd '' etcd_pid); then process_unit "$pid"; else patroni_stopped_unit etcd; fi)
+      patroni_use_etcd "$etcd_endpoint"
+      unit=$(if pid=$(etcd_pid); then process_unit "$pid"; else patroni_stopped_unit etcd; fi)
       [ -n "$unit" ] || not_verified "etcd has no systemd service of its own."
-      endpoint=$etcd_endpoint ca_file=$etcd_ca_file cert_file=$etcd_cert_file key_file=$etcd_key_file
-      program=$(process_program "$(service_pid)") installed_by='' package='' package_dir='' target_version=
+      service_read_pid && program=$(process_program "$q_property") || program=''
+      package='' package_dir='' target_version=
       etcd_can_restart
     cure: Correct etcd's configuration or certificates on this host.
     before: [reboot]
@@ -360,8 +362,8 @@ preflight:
         ! is_occasion "$outage" || not_applicable
       done
       postgres_is_up || not_applicable
-      config=$(patroni_ask config) || fail_unknown "Patroni does not report its configuration."
-      [ "$(printf '%s\n' "$config" | grep -ciE '^synchronous_mode(_strict)?=(true|on|yes|1|quorum)$')" = 2 ] || not_applicable
+      patroni_read_reply config || fail_unknown "Patroni does not report its configuration."
+      patroni_is_synchronous synchronous_mode && patroni_is_synchronous synchronous_mode_strict || not_applicable
       patroni_api -f --url "$endpoint/cluster" | json_flatten | own=$member_name awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
         END { for (i = 0; (m = "members." i ".") "name" in v; i++) {
           if (v[m "role"] == "standby_leader") exit

@@ -13,10 +13,12 @@
 namespace quorate::platform::described {
 namespace {
 
+constexpr qsizetype kAnswerBytesMax = 1 << 20; ///< the scripts in resources/node cut off the rest
+
 Answer answerOf(const QByteArray& section, const QByteArray& marker)
 {
     const qsizetype end = section.lastIndexOf('\n' + marker + '=');
-    if (end < 0) {
+    if (end < 0 || end > kAnswerBytesMax) {
         return {.error = Text::tr("The output exceeds 1 MiB")};
     }
     const int status = section.mid(end + marker.size() + 2).toInt();

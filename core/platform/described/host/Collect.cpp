@@ -31,7 +31,7 @@ Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& qu
                            const Variables& variables, Millis timeout, const QByteArray& pulse)
 {
     const QByteArray marker = ssh::newMarker();
-    QStringList commands{QStringLiteral("q_facts")}; // without the marker, which differs each time
+    QStringList commands; // without the marker, which differs each time
     QByteArrayList stages;
     std::map<QString, QStringList> shared; // by the answer whose script prints them
     for (const auto& [name, answer] : questions) {
@@ -43,12 +43,13 @@ Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& qu
         }
     }
     // The first stage has no predecessor to wait for, because a request's input is empty.
-    QByteArray script = "q_facts " + marker + ' ' + shellQuote(hosts.definition()->id)
-                        + "; exec 3>&1\n" + stages.join(" | ");
+    QByteArray script = "exec 3>&1\n" + stages.join(" | ");
     if (!pulse.isEmpty()) {
         const QByteArray heading = R"(printf '\n%s:%s\n' )" + marker;
-        script =
-            heading + " .pulse; " + pulse + '\n' + script + '\n' + heading + R"( .cost; times)";
+        commands.prepend(QStringLiteral("q_facts"));
+        script = heading + " .pulse; " + pulse + "\nq_facts " + marker + ' '
+                 + shellQuote(hosts.definition()->id) + "; " + script + '\n' + heading
+                 + " .cost; times";
     }
     return andThen(hosts.runWith(node, QString::fromUtf8(script), variables, timeout, {},
                                  {commands.join(QLatin1String("; "))}),

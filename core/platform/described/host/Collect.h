@@ -10,7 +10,8 @@ using Questions = std::map<QString, Instruction>;
 using ShellFailure = std::shared_ptr<Text>;
 
 /// Runs all commands in one round trip, and the requests alongside. With `failure`, SSH is
-/// optional. The command `pulse` runs first, so that no change during the poll is missed.
+/// optional. A poll gives its command `pulse`, which runs first, so that no change during the poll
+/// is missed. Only a poll gets the host's facts.
 [[nodiscard]] Async<PollOutput> collectAnswers(Hosts& hosts, const NodeId& node,
                                                const Questions& questions,
                                                const Variables& variables, Millis timeout,

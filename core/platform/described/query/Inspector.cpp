@@ -2,13 +2,13 @@
 #include "core/platform/described/query/Inspector.h"
 
 #include "core/base/HostOutput.h"
-#include "core/base/ShellQuote.h"
 #include "core/base/VisibleText.h"
 #include "core/platform/described/certificate/CertificateCheck.h"
 #include "core/platform/described/certificate/FoundCertificates.h"
 #include "core/platform/described/host/Discoverer.h"
 #include "core/platform/described/host/RunOnce.h"
 #include "core/platform/described/host/Secrets.h"
+#include "core/platform/described/query/CheckRound.h"
 #include "core/procedure/Batches.h"
 #include "core/ssh/Diagnosis.h"
 #include "core/system/HostChecks.h"
@@ -104,49 +104,24 @@ void addHostAnswer(Hosts& hosts, const NodeId& node, const HostCheck& check, con
     out.checks.push_back(std::move(result));
 }
 
-/// Asks again for as long as the host says "pending FOLDER".
-Async<ssh::Output> whenInspected(Hosts& hosts, const NodeId& node, const Async<ssh::Output>& asked,
-                                 TimePoint deadline, const std::stop_token& stop)
+QStringList scriptsOf(const std::vector<HostCheck>& checks)
 {
-    return andThen(asked, [&hosts, node, deadline, stop](const ssh::Output& output) {
-        const QByteArray pending("pending ");
-        if (!output.text.startsWith(pending) || hosts.now() > deadline) {
-            return ready<ssh::Output>(output);
-        }
-        const QByteArray call =
-            "q_inspected "
-            + shellQuote(QString::fromUtf8(output.text.mid(pending.size()).trimmed()));
-        return whenInspected(hosts, node,
-                             hosts.run(node, nodeScript("inspect.sh") + call, kRequestTimeout, stop,
-                                       {QString::fromUtf8(call)}),
-                             deadline, stop);
-    });
+    QStringList scripts;
+    for (const HostCheck& check : checks) {
+        scripts.append(check.run.text);
+    }
+    return scripts;
 }
 
-/// The answers are named after the positions of the checks.
-Async<PollOutput> askInBackground(Hosts& hosts, const NodeId& node,
-                                  const std::vector<HostCheck>& checks, const Variables& variables,
-                                  Seconds timeout, const std::stop_token& stop)
+HostUpdates updatesIn(Hosts& hosts, const NodeId& node, const Answer& answer)
 {
-    const QByteArray marker = ssh::newMarker();
-    QByteArray script = nodeScript("../standard/unknown.sh")
-                        + nodeScript("../standard/unit-saved.sh") + nodeScript("inspect.sh")
-                        + "q_seconds=" + QByteArray::number(qint64{timeout.count()})
-                        + "\nq_checks() { :";
-    QStringList shown;
-    for (const HostCheck& check : checks) {
-        script += " | q_check " + marker + ' ' + QByteArray::number(shown.size()) + ' '
-                  + shellQuote(check.run.text);
-        shown.append(systems::unlinked(check.run.text).first);
+    HostUpdates host =
+        parseHostUpdates(node, QString::fromUtf8(hosts.secrets().redacted(answer.text)), answer.ok);
+    if (answer.status.value_or(kTimedOutStatus) == kTimedOutStatus) {
+        host.problem = Text::tr("The package manager did not finish within %1")
+                           .arg(toDurationText(kUpdatesTimeout));
     }
-    const auto started =
-        hosts.runWith(node, QString::fromUtf8(script + "; } 3>&1\nq_inspect"), variables,
-                      kRequestTimeout, stop, {shown.join(QLatin1String("; "))});
-    return andThen(
-        whenInspected(hosts, node, started, hosts.now() + timeout + kRequestTimeout, stop),
-        [marker](const ssh::Output& output) {
-            return Result<PollOutput>(parsePoll(output.text, marker));
-        });
+    return host;
 }
 
 /// `host` runs the checks of `node`.
@@ -155,7 +130,7 @@ Async<Inspection> inspectInShell(Hosts& hosts, const NodeId& host, const NodeId&
                                  const std::stop_token& stop)
 {
     return andThen(
-        askInBackground(hosts, host, checks, variables, kHostCheckTimeout, stop),
+        askInRound(hosts, host, {scriptsOf(checks), kHostCheckTimeout}, variables, stop),
         [&hosts, node, checks](PollOutput read) -> Result<Inspection> {
             if (read.answers.empty()) {
                 return uninspected(
@@ -228,30 +203,27 @@ Async<Inspection> Inspector::inspectNow(const procedure::InspectionRequest& requ
                    [this, request, stop](bool) { return runDueChecks(request, stop); });
 }
 
-Async<HostUpdates> Inspector::updates(const NodeId& node, const QString& action,
-                                      const Variables& variables)
+Async<std::vector<HostUpdates>> Inspector::updates(const NodeId& node, const QStringList& actions,
+                                                   const Variables& variables)
 {
     const auto& own = m_hosts.definition()->updates;
-    const HostCheck query{.run = own.contains(action)
-                                     ? own.at(action)
-                                     : Instruction{systems::Library::standard().linked(
-                                         QStringLiteral("list_updates ${packages-}"))}};
-    return m_hosts.then<HostUpdates>(
-        m_throttle.run<PollOutput>([this, node, query, variables] {
-            return askInBackground(m_hosts, node, {query}, variables, kUpdatesTimeout, {});
+    CheckRound round{.timeout = kUpdatesTimeout, .isInOrder = true};
+    for (const QString& action : actions) {
+        round.scripts.append(own.contains(action) ? own.at(action).text
+                                                  : systems::Library::standard().linked(
+                                                      QStringLiteral("list_updates ${packages-}")));
+    }
+    return m_hosts.then<std::vector<HostUpdates>>(
+        m_throttle.run<PollOutput>([this, node, round, variables] {
+            return askInRound(m_hosts, node, round, variables, {});
         }),
-        [this, node](Result<PollOutput> read) -> Result<HostUpdates> {
-            if (!read) {
-                return HostUpdates{.node = node, .problem = read.error().message};
+        [this, node, count = actions.size()](Result<PollOutput> read) {
+            std::vector<HostUpdates> each;
+            for (qsizetype at = 0; at < count; ++at) {
+                each.push_back(read ? updatesIn(m_hosts, node, read->answers[QString::number(at)])
+                                    : HostUpdates{.node = node, .problem = read.error().message});
             }
-            const Answer& answer = read->answers[QString::number(0)];
-            HostUpdates host = parseHostUpdates(
-                node, QString::fromUtf8(m_hosts.secrets().redacted(answer.text)), answer.ok);
-            if (answer.status.value_or(kTimedOutStatus) == kTimedOutStatus) {
-                host.problem = Text::tr("The package manager did not finish within %1")
-                                   .arg(toDurationText(kUpdatesTimeout));
-            }
-            return host;
+            return Result<std::vector<HostUpdates>>(each);
         });
 }
 

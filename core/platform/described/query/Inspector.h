@@ -7,7 +7,7 @@
 
 namespace quorate::platform::described {
 
-/// Runs the preflight checks of a host, all at the same time.
+/// Runs the preflight checks of a host in one round.
 class Inspector final : public Inspections {
 public:
     explicit Inspector(Hosts& hosts)
@@ -18,8 +18,8 @@ public:
                                                        std::stop_token stop) override;
     [[nodiscard]] Async<procedure::CheckResult> runCheck(const NodeId& node,
                                                          const act::Command& command) override;
-    [[nodiscard]] Async<HostUpdates> updates(const NodeId& node, const QString& action,
-                                             const Variables& variables) override;
+    [[nodiscard]] Async<std::vector<HostUpdates>>
+    updates(const NodeId& node, const QStringList& actions, const Variables& variables) override;
 
 private:
     [[nodiscard]] Async<procedure::Inspection>

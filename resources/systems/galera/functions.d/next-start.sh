@@ -47,7 +47,7 @@ validate_options() (
 )
 
 # NAME. Prints its value in the server that runs.
-running_option() { printf '%s\n' "$running_options" | value_of "$1"; }
+running_option() { read_value "$1" "$running_options" && printf '%s\n' "$q_value"; }
 
 # PATH. The server takes a relative one from its data folder.
 server_path() { case $1 in '' | /*) printf '%s\n' "$1" ;; *) printf '%s\n' "$(data_folder)/$1" ;; esac }

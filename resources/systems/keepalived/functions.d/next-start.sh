@@ -9,7 +9,7 @@ vrrp_validate() (
   identity=$(pid=$(service_pid "$keepalived_unit") && process_option "$pid" -i --config-id) || true
   help=$(run_trusted "${path:=keepalived}" --help 2>&1) || true
   case $help in *--use-file*) ;; *) fail_unknown "$path does not run. $help" ;; esac
-  printf '%s\n' "$help" | grep -q -e --config-test || not_verified "$path cannot test its configuration."
+  case $help in *--config-test*) ;; *) not_verified "$path cannot test its configuration." ;; esac
   if ! said=$(run_trusted "$path" -t -f "$config_file" ${identity:+-i "$identity"} 2>&1); then
     known=$(journalctl -q -o cat "_SYSTEMD_INVOCATION_ID=$(service_property InvocationID "$keepalived_unit")" |
       sed 's/^([^)]*Line [0-9]*) //' | sort -u)
@@ -21,7 +21,7 @@ vrrp_validate() (
     done | sed 3,\$d)
     [ -z "$said" ] || die "keepalived rejects $config_file: $said"
   fi
-  words=$(vrrp_configuration "$config_file" | cut -d / -f 1)
+  words=$(print_once vrrp_configuration "$config_file" | cut -d / -f 1)
   for vip in $(vrrp_addresses); do
     case $vip in *:*) continue ;; esac # IPv6 has many spellings, and parameters can hide any address
     printf '%s\n' "$words" | grep -qx -e "$vip" -e '[@~].*' -e '.*\$.*' ||
@@ -39,7 +39,7 @@ vrrp_check_configuration() (
     [ "$next" = "$running" ] || config_file=${next:-/etc/keepalived/keepalived.conf}
   fi
   # With a track script that fails, keepalived starts in its fault state.
-  for script in $(vrrp_configuration "$config_file" | sed -n 's|^script=/|/|p'); do
+  for script in $(print_once vrrp_configuration "$config_file" | sed -n 's|^script=/|/|p'); do
     [ ! -x "$script" ] || need_shell_syntax "$(program_interpreter "$script")" "$script"
   done
   vrrp_validate "$(vrrp_program)"
@@ -79,7 +79,7 @@ proxy_keeps_ports() (
   for number in $port; do
     [ "$number" != - ] || continue
     ! printf '%s\n' "$binds" | grep -qE ":$number(,|\$)|:[0-9]+-|[\$]|fd@" || continue
-    ! observe ss -ltnp "sport = :$number" | grep -qF "(\"${program##*/}\"," ||
+    ! print_once observe ss -ltnp "sport = :$number" | grep -qF "(\"${program##*/}\"," ||
       die "$unit serves on port $number, but the configuration of its next start has no listener there."
   done
 )
@@ -130,9 +130,9 @@ proxy_can_listen() (
       ;;
     *) haproxy_routes ;;
   esac | grep -E ' (bind|transparent)$' | while read -r address number how; do
-    other=$(observe ss -ltnp "sport = :$number" | sed 1d | grep -vF -e "(\"${program##*/}\"," -e '("systemd",' |
-      awk -v address="$address" 'address == "*" || $4 ~ /^(\*|0\.0\.0\.0):/ || index($4, address ":") == 1' |
-      cut -sd '"' -f 2 | head -n 1)
+    other=$(print_once observe ss -ltnp "sport = :$number" | awk -v address="$address" -v own="(\"${program##*/}\"," '
+      NR == 1 || index($0, own) || index($0, "(\"systemd\",") || split($0, part, "\"") < 2 { next }
+      address == "*" || $4 ~ /^(\*|0\.0\.0\.0):/ || index($4, address ":") == 1 { print part[2]; exit }')
     [ -z "$other" ] || die "$unit is configured to listen on port $number, which $other uses."
     case $how:$address in transparent:* | *:\* | *:127.*) continue ;; *:*:*) family=ipv6 ;; *) family=ipv4 ;; esac
     case " $virtual_address " in *" $address "*) ;; *) [ -z "$(ip -o address show to "$address")" ] || continue ;; esac

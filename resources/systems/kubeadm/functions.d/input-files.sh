@@ -57,13 +57,13 @@ kubernetes_check_syntax() (
 )
 
 # FIELDS NAME
-kubeconfig_data() { printf '%s\n' "$1" | sed -n "s/.*\.$2-data=//p" | head -n 1 | base64 -d 2>/dev/null; }
+kubeconfig_data() { printf '%s\n' "$1" | sed -n "/\.$2-data=/ { s/.*\.$2-data=//p; q; }" | base64 -d 2>/dev/null; }
 
 # FILE FIELDS
 kubernetes_check_kubeconfig() (
-  for field in cluster.server context.user 'user\..*'; do
-    printf '%s\n' "$2" | grep -q "\.$field=." || die "$reader needs $1, which is not a complete kubeconfig."
-  done
+  printf '%s\n' "$2" | awk '/\.cluster\.server=./ { server = 1 } /\.context\.user=./ { named = 1 }
+    /\.user\..*=./ { user = 1 } END { exit !(server && named && user) }' ||
+    die "$reader needs $1, which is not a complete kubeconfig."
   case $2 in
     *.certificate-authority-data=*)
       kubeconfig_data "$2" certificate-authority | openssl x509 -noout 2>/dev/null ||
@@ -85,7 +85,8 @@ kubernetes_check_kubeconfig() (
 kubernetes_check_document() (
   depth_max=3 depth=$((${depth:-0} + 1))
   fields=$(flatten_file "$2")
-  if printf '%s\n' "$fields" | grep -q '^kind=.'; then
+  read_value kind "$fields"
+  if [ -n "$q_value" ]; then
     kubernetes_check_syntax "$2" || exit
   elif [ "$1" = object ]; then
     die "$reader needs $2, which is not a configuration of Kubernetes."
@@ -96,9 +97,12 @@ kubernetes_check_document() (
   [ "$depth" -ge "$depth_max" ] || kubernetes_check_inputs "$fields"
 )
 
+kubernetes_note_mate() { case $1 in "certificate|$name|"*) mate=${1##*|} ;; esac }
+
 # LINES of NAME=VALUE. Checks each input, and those that it names in turn. Prints their paths.
 kubernetes_check_inputs() (
-  inputs=$(printf '%s\n' "$1" | kubernetes_inputs | grep .) || exit 0
+  inputs=$(printf '%s\n' "$1" | kubernetes_inputs)
+  [ -n "$inputs" ] || exit 0
   printf '%s\n' "$inputs" | while IFS='|' read -r content name file; do
     [ -e "$file" ] || die "$reader needs $file, which does not exist."
     printf '%s\n' "$file"
@@ -109,7 +113,8 @@ kubernetes_check_inputs() (
     case $content in
       certificate | authority) need_certificate "$file" ;;
       key)
-        mate=$(printf '%s\n' "$inputs" | grep -F "certificate|$name|" | tail -n 1 | cut -d '|' -f 3)
+        mate=''
+        each_line "$inputs" kubernetes_note_mate
         if [ -n "$mate" ]; then need_key_pair "$mate" "$file"; else need_key "$file"; fi
         ;;
       public-key)

@@ -4,12 +4,15 @@
 
 # Sets $options to NAME=VALUE lines from its configuration, the drop-ins and the flags, of which the last one counts.
 # The names have no capitals or hyphens, so that a field and its flag have the same.
-kubelet_read_disk() {
+kubelet_read_disk() { read_once options kubelet_examine_disk "$unit"; }
+
+kubelet_examine_disk() {
   q_flags=$(unit_command | kubernetes_flags)
-  q_config=$(printf '%s\n' "$q_flags" | value_of config | grep .) ||
+  read_value config "$q_flags" && q_config=$q_value
+  [ -n "$q_config" ] ||
     die "The service $unit would start without --config. Its drop-in or environment file is missing or damaged."
   [ -s "$q_config" ] || die "The kubelet needs $q_config, which is missing or empty."
-  q_drop_ins=$(printf '%s\n' "$q_flags" | value_of config-dir)
+  read_value config-dir "$q_flags" && q_drop_ins=$q_value
   options=$({
     for q_file in "$q_config" "${q_drop_ins:-/nonexistent}"/*.conf; do
       [ ! -f "$q_file" ] || flatten_file "$q_file"
@@ -23,7 +26,9 @@ kubelet_read_disk() {
 
 # FLAG [DEFAULT]
 kubelet_option() {
-  printf '%s\n' "$options" | value_of "$(echo "$1" | tr -d -)" | grep . || printf '%s\n' "${2-}"
+  until [ "$1" = "${1#*-}" ]; do set -- "${1%%-*}${1#*-}" "${2-}"; done
+  read_value "$1" "$options"
+  printf '%s\n' "${q_value:-${2-}}"
 }
 
 # Prints NAME=PATH for the certificates that it keeps for itself. It makes a new pair only if both halves are gone.

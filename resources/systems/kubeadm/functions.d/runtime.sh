@@ -24,14 +24,19 @@ runtime_configuration() (
 
 # PATTERN. Prints the values in $dump whose TABLE.KEY ends with it, without quotes and brackets.
 containerd_values() {
-  printf '%s\n' "$dump" | tr -d "\"' " | awk -F = -v pattern="[.]$1\$" '
-    { is_table = /^\[/; gsub(/[][]/, "") }
+  printf '%s\n' "$dump" | awk -F = -v pattern="[.]$1\$" '
+    { gsub(/["\047 ]/, ""); is_table = /^\[/; gsub(/[][]/, "") }
     is_table { table = $0 }
     table "." $1 ~ pattern && $2 != "" { gsub(/,/, "\n", $2); print $2 }'
 }
 
 # PATTERN DEFAULT
-containerd_value() { containerd_values "$1" | tail -n 1 | grep . || printf '%s\n' "$2"; }
+containerd_value() {
+  last=''
+  each_line "$(containerd_values "$1")" containerd_note_value
+  printf '%s\n' "${last:-$2}"
+}
+containerd_note_value() { last=$1; }
 
 # containerd starts without its $file too, but then with the defaults. Each container keeps the options that it got.
 containerd_check_lost_options() (

@@ -2,11 +2,13 @@
 # The static pods of the node $node_name, and what they would meet at their next start. $pod is a flattened manifest.
 # shellcheck shell=sh disable=SC2154,SC2016,SC2030,SC2031,SC2034,SC2046 # the callers set variables
 
-pod_field() { printf '%s\n' "$pod" | value_of "$1"; }
+pod_field() { read_value "$1" "$pod" && printf '%s\n' "$q_value"; }
 
 # CONTAINER, such as spec.containers.0. Prints its command line, one word a line.
 pod_words() {
-  for q_part in command args; do printf '%s\n' "$pod" | sed -n "s/^$1\.$q_part\.[0-9]*=//p"; done
+  for q_part in command args; do
+    ! has_line_starting "$1.$q_part." "$pod" || printf '%s\n' "$pod" | sed -n "s/^$1\.$q_part\.[0-9]*=//p"
+  done
 }
 
 # CONTAINER. Prints INSIDE|HOST|TYPE for each mount, outer ones first. Only a hostPath has the last two.
@@ -52,9 +54,8 @@ files_changed_since_start() (
   started_field=20 ticks_per_second=100
   started=$(awk -v at="$started_field" -v ticks="$ticks_per_second" '$1 == "btime" { boot = $2 }
     END { sub(/.*\) /, ""); printf "%.0f", boot + int($at / ticks) }' /proc/stat "/proc/$1/stat") || exit 0
-  printf '%s\n' "$2" | while read -r file; do
-    stat -c %Z "$file"
-    stat -Lc %Z "$file"
+  for option in -c -Lc; do
+    print_line "$2" | xargs -rd '\n' stat "$option" %Z || true
   done | awk -v started="$started" '$1 >= started { changed = 1 } END { exit !changed }'
 )
 
@@ -139,7 +140,7 @@ static_pods_can_start() (
   shift
   for name; do
     [ -f "$folder/$name.yaml" ] || die "The manifest $folder/$name.yaml does not exist."
-    flatten_file "$folder/$name.yaml" | grep '^spec\.volumes\.' >/dev/null ||
+    has_line_starting spec.volumes. "$(flatten_file "$folder/$name.yaml")" ||
       die "The manifest $folder/$name.yaml is incomplete."
   done
   for manifest in "$folder"/*; do

@@ -19,8 +19,10 @@ major_packages_offered() (
 major_versions_offered() (
   versions_ahead=10
   server=$(postgres_package 2>/dev/null) && patroni_read || exit 0
-  old=$(cat "$data/PG_VERSION")
-  names=$(for new in $(seq $((old + 1)) $((old + versions_ahead))); do major_package_names "$server"; done)
+  old=$(cat "$data/PG_VERSION") new=@
+  pattern=$(major_package_names "$server") names=''
+  [ -n "$pattern" ] || exit 0
+  for new in $(seq $((old + 1)) $((old + versions_ahead))); do names="$names ${pattern%@*}$new${pattern#*@}"; done
   # shellcheck disable=SC2086 # names of packages
   major_packages_offered $names 2>/dev/null | sed -E 's/[^0-9]*([0-9]+).*/\1/'
 )

@@ -6,9 +6,9 @@ patroni_check_tools() {
   patroni_needs_database
   need_tools curl "$(program_beside "$program" patronictl || echo patronictl)" \
     "$bin/pg_ctl" "$bin/pg_controldata" "$bin/pg_isready"
+  runnable=$(cd / && exec_as "$owner" find -L "$bin/pg_ctl" "$bin/pg_controldata" "$bin/pg_isready" -executable) || true
   for tool in pg_ctl pg_controldata pg_isready; do
-    [ -n "$(cd / && run_as "$owner" find -L "$bin/$tool" -executable)" ] ||
-      die "PostgreSQL's user cannot run $bin/$tool."
+    has_line_starting "$bin/$tool" "$runnable" || die "PostgreSQL's user cannot run $bin/$tool."
   done
 }
 
@@ -20,17 +20,19 @@ patroni_read_next() {
     return
   fi
   unit_read_user
-  file=$(printf '%s\n' "$next_arguments" | grep -m 1 '^/') || file=$config_file
+  if read_line_starting / "$next_arguments"; then file=$q_line; else file=$config_file; fi
   [ -e "$file" ] || [ "$file" = "$config_file" ] || die "$unit would start with $file, which does not exist."
   config_file=$file
   [ -e "$config_file" ] || return 0
   configuration=$(
     patroni_configuration $$ "$config_file"
-    printf '%s\n' "$next_environment" | patroni_variables_as_keys
+    patroni_variables_as_keys "$next_environment"
   )
-  data=$(patroni_file postgresql.data_dir)
+  patroni_lookup_file postgresql.data_dir && data=$option
+  process_read_environment "$pid"
+  has_line_starting PATRONI_ "$q_environment" || return 0
   # The unit usually marks its environment file as optional.
-  for key in $(process_environment "$pid" | patroni_variables_as_keys | sed -En '
+  for key in $(patroni_variables_as_keys "$q_environment" | sed -En '
     s/^(etcd3?|consul|zookeeper)\.(host|url).*/\1/p
     s/^(name|namespace|scope|(restapi|postgresql|replication|superuser|etcd3?)\.[a-z_]*)=..*/\1/p'); do
     printf '%s\n' "$configuration" | sed 's/^postgresql\.authentication\.//; s/^restapi\.authentication/restapi/' |
@@ -39,11 +41,16 @@ patroni_read_next() {
   done
 }
 
+patroni_note_store_tls() { case $1 in etcd.*=*https* | etcd3.*=*https* | consul.*=*https*) store_tls=yes ;; esac }
+
 # The validator opens none of these. libpq needs its CA only to verify the server, and also accepts DER keys.
 patroni_check_files() {
-  need_key_pair "$(patroni_file restapi.certfile)" "$(patroni_file restapi.keyfile)"
-  need_certificate "$(patroni_file restapi.cafile)"
-  if printf '%s\n' "$configuration" | grep -qE '^(etcd3?|consul)\.[^=]*=.*https'; then
+  patroni_lookup_file restapi.certfile && served=$option
+  patroni_lookup_file restapi.keyfile && need_key_pair "$served" "$option"
+  patroni_lookup_file restapi.cafile && need_certificate "$option"
+  store_tls=''
+  each_line "$configuration" patroni_note_store_tls
+  if [ -n "$store_tls" ]; then
     need_key_pair "$(patroni_file etcd.cert etcd3.cert consul.cert)" "$(patroni_file etcd.key etcd3.key consul.key)"
     need_certificate "$(patroni_file etcd.cacert etcd3.cacert consul.cacert)"
   fi
@@ -62,25 +69,50 @@ patroni_check_files() {
     esac
     [ ! -e "$option" ] || postgres_need_private "$option"
   done
-  file=$(patroni_file postgresql.pgpass)
-  [ -n "$file" ] || file=$(getent passwd "${owner:-0}" | cut -d : -f 6)/pgpass
+  patroni_lookup_file postgresql.pgpass && file=$option
+  if [ -z "$file" ]; then
+    read_once q_output read_output getent passwd "${owner:-0}" || true
+    file=${q_output%:*}
+    file=${file##*:}/pgpass
+  fi
   [ ! -e "$file" ] || has_access as_service -w "$file" || die "Patroni cannot write to $file."
 }
 
-# COMMAND…, which runs a program as Patroni's user. Patroni loads these modules only once it starts in earnest.
-patroni_check_modules() (
-  python=$(program_interpreter "$program")
-  case $python in /*python*) ;; *) exit 0 ;; esac
-  store=$(patroni_store_name)
-  said=$("$@" "$python" -Bc "import os, sys
-sys.path[0] = os.path.dirname(os.path.realpath(sys.argv[1]))
-import patroni.api, patroni.dcs${store:+.$store}, patroni.ha, patroni.log, patroni.postgresql, patroni.watchdog.linux
-print('loaded')" "$program" 2>&1) || true
-  case $said in
-    *loaded) ;;
-    *) die "Patroni cannot load its modules: $(printf '%s\n' "$said" | grep -v '^    ' | tail -n 2 | paste -sd ' ')" ;;
+# COMMAND…, which runs a program as Patroni's user. Prints "loaded" once the modules are, which Patroni loads only when
+# it starts in earnest. Then it prints the version, "validating" and the validator's findings, and ends with its status.
+# Each start of Python loads most of the modules again, so one does all of this where that changes nothing: the user
+# does not depend on who owns the program, and its first line gives Python no options.
+patroni_try_program() {
+  python=$(program_interpreter "$program") together=''
+  case $python in
+    /*python*) if read -r first_line <"$program" && [ "$1:$first_line" = "run_as:#!$python" ]; then together=yes; fi ;;
+    *) python='' ;;
   esac
-)
+  if [ -n "$python" ]; then patroni_load_modules "$@"; else echo loaded; fi || return
+  [ -z "$together" ] || return 0
+  "$@" "$program" --version && echo validating && "$@" "$program" --validate-config "$config_file"
+}
+
+patroni_load_modules() {
+  store=$(patroni_store_name)
+  "$@" "$python" -Buc "import os, runpy, sys
+program, configuration, together = sys.argv[1:]
+sys.path[0] = os.path.dirname(os.path.realpath(program))
+import patroni.api, patroni.dcs${store:+.$store}, patroni.ha, patroni.log, patroni.postgresql, patroni.watchdog.linux
+def run(*arguments):
+    sys.argv = [program, *arguments]
+    runpy.run_path(program, run_name='__main__')
+print('loaded')
+if not together:
+    sys.exit()
+try:
+    run('--version')
+except SystemExit as end:
+    if end.code:
+        raise
+    print('validating')
+    run('--validate-config', configuration)" "$program" "$config_file" "$together"
+}
 
 # NAME=VALUE
 patroni_export_variable() { case $1 in PATRONI_*) export "${1?}" ;; esac }
@@ -91,12 +123,23 @@ patroni_export_variable() { case $1 in PATRONI_*) export "${1?}" ;; esac }
 patroni_validate() (
   [ "$pid" = $$ ] || patroni_export
   each_line "${next_environment-}" patroni_export_variable
-  user=$(service_property User)
+  service_lookup User || true
+  user=$q_property
   cd "/proc/$pid/cwd" || exit
   if [ -n "$user" ]; then set -- run_as "$user"; else set -- run_trusted; fi
-  patroni_check_modules "$@" || exit
-  observe "$@" "$program" --version >/dev/null || exit # the validator says nothing about a valid configuration
-  said=$("$@" "$program" --validate-config "$config_file" 2>&1) && exit
+  newline='
+'
+  code=0
+  said=$newline$(patroni_try_program "$@" 2>&1) || code=$?
+  has_line_starting "loaded$newline" "$said$newline" ||
+    die "Patroni cannot load its modules:" \
+      "$(printf '%s\n' "${said#?}" | grep -v '^    ' | tail -n 2 | paste -sd ' ')"
+  # The validator says nothing about a valid configuration, so the version shows that the program works.
+  case $said in
+    *"${newline}loaded$newline"?*"${newline}validating"*) said=${said#*"${newline}validating"} ;;
+    *) fail_unknown "$program did not report its version. ${said##*"$newline"}" ;;
+  esac
+  [ "$code" != 0 ] || exit 0
   [ -n "$said" ] || fail_unknown "$program failed without a message."
   case $said in
     *Traceback* | *FATAL*)
@@ -104,9 +147,11 @@ patroni_validate() (
         "$(printf '%s\n' "$said" | tail -n 4 | grep -v '^    \|^  File' | paste -sd ' ')"
       ;;
   esac
-  [ "$pid" = $$ ] ||
-    [ -n "$(find -L "$config_file" -newermt "$(service_property ExecMainStartTimestamp | cut -d ' ' -f 2,3).999")" ] ||
-    exit 0
+  if [ "$pid" != $$ ]; then
+    service_lookup ExecMainStartTimestamp || true
+    started=${q_property#* }
+    [ -n "$(find -L "$config_file" -newermt "${started% *}.999")" ] || exit 0
+  fi
   ! printf '%s\n' "$said" |
     grep -vE 'already in use|is not reachable|must not contain|^bootstrap\.|authentication\.rewind|Warning|^ |^$' |
     while read -r key finding; do
@@ -127,11 +172,13 @@ postgres_validate() (
   for name in pg_notify pg_replslot pg_tblspc pg_twophase pg_wal; do
     [ -d "$data/$name" ] || die "PostgreSQL does not start without the folder $data/$name. Restore it."
   done
-  libraries=$(postgres_setting shared_preload_libraries) || {
+  postgres_read_setting shared_preload_libraries || {
     need_program "$bin/postgres" # A program that crashes does not name the cause.
     exit 1
   }
-  if [ "$(observe postgres_setting ssl)" = on ]; then
+  libraries=$q_output
+  postgres_read_setting ssl && [ -n "$q_output" ] || fail_unknown "PostgreSQL did not report its setting ssl."
+  if [ "$q_output" = on ]; then
     cd "$data" || exit
     certificate=$(postgres_setting ssl_cert_file) secret=$(postgres_setting ssl_key_file)
     need_key_pair "$certificate" "$secret"
@@ -143,16 +190,18 @@ postgres_validate() (
     postgres_need_private "$secret"
     certificates_valid "$certificate" || exit
   fi
-  path=$(postgres_query "select replace(current_setting('dynamic_library_path'), '\$libdir', setting)
+  path=$(postgres_exec_query "select replace(current_setting('dynamic_library_path'), '\$libdir', setting)
     from pg_config where name = 'PKGLIBDIR'") || path=''
   [ -n "$path" ] || postgres_unanswered "PostgreSQL cannot be asked about its libraries and pg_hba.conf."
-  library_path=$(process_library_path "$(head -n 1 "$data/postmaster.pid")")
-  for name in $(echo "$libraries,$(patroni_option postgresql.parameters.shared_preload_libraries)" | tr ',"' '  ' |
-    sed 's|.libdir/||g'); do
+  read -r postmaster <"$data/postmaster.pid" || postmaster=''
+  library_path=$(process_library_path "$postmaster")
+  patroni_lookup postgresql.parameters.shared_preload_libraries || true
+  for name in ${libraries:+$(words_of "$libraries")} ${option:+$(words_of "$option")}; do
+    name=${name#?libdir/}
     postgres_need_library "$name" || die "The library $name in shared_preload_libraries is not installed."
   done
   postgres_need_library libpqwalreceiver || die "The library libpqwalreceiver, which a replica needs, is not installed."
-  errors=$(postgres_query "select 'Line ' || line_number || ' of pg_hba.conf: ' || error from pg_hba_file_rules
+  errors=$(postgres_exec_query "select 'Line ' || line_number || ' of pg_hba.conf: ' || error from pg_hba_file_rules
     where error is not null and type is null") || exit
   [ -z "$errors" ] || die "$errors"
   patroni_check_parameter_paths || exit
@@ -163,12 +212,13 @@ postgres_validate() (
 patroni_check_parameter_paths() (
   set -f
   section=postgresql.parameters
-  for place in $(patroni_option "$section.unix_socket_directories" | tr ',"' '  '); do
+  patroni_lookup "$section.unix_socket_directories" || true
+  for place in ${option:+$(words_of "$option")}; do
     case $place in /*) ;; *) continue ;; esac
     has_access as_service -w "$(existing_path "$place")" ||
       die "PostgreSQL cannot create its socket in $place, which $config_file names."
   done
-  need_readable "$(postgres_file "$section.hba_file")"
+  ! patroni_lookup "$section.hba_file" || need_readable "$(postgres_file "$section.hba_file")"
   patroni_lookup "$section.ssl" || option=$(postgres_setting ssl)
   case $option in [oO][nN] | [tTyY1]*) ;; *) exit 0 ;; esac
   need_certificate "$(postgres_file "$section.ssl_cert_file")" "$(postgres_file "$section.ssl_ca_file")"
@@ -179,9 +229,11 @@ patroni_check_parameter_paths() (
 # are given to one without data or a port, which then ends for want of a write-ahead log.
 postgres_try_access_rules() (
   trial_seconds=20
-  ! patroni_lookup postgresql.parameters.hba_file || exit 0
-  rules=$(printf '%s\n' "$configuration" | sed -n 's/^postgresql\.pg_hba\.[0-9]*=//p' |
-    grep -vE '^include|(^|[ ,])@' | grep -vxFe "$(cat "$folder/pg_hba.conf" 2>/dev/null)") || exit 0
+  ! patroni_lookup postgresql.parameters.hba_file && has_line_starting postgresql.pg_hba. "$configuration" || exit 0
+  rules=$(printf '%s\n' "$configuration" | file=$folder/pg_hba.conf awk '
+    BEGIN { while ((getline line <ENVIRON["file"]) > 0) present[line] }
+    sub(/^postgresql\.pg_hba\.[0-9]*=/, "") && NF && !/^include|(^|[ ,])@/ && !($0 in present)')
+  [ -n "$rules" ] || exit 0
   trial=$(mktemp -d /dev/shm/quorate-hba.XXXXXX) || fail_unknown "No temporary folder can be created."
   trap 'rm -rf "$trial"' EXIT
   mkdir "$trial/global" "$trial/pg_notify" "$trial/pg_tblspc"
@@ -203,9 +255,17 @@ postgres_try_access_rules() (
   esac
 )
 
+# LIST [SEPARATORS]. It belongs in a substitution.
+words_of() {
+  IFS=${2:-,\"}
+  set -f
+  # shellcheck disable=SC2086 # this splits it
+  printf '%s\n' $1
+}
+
 # NAME. Fails if it is not on $path, and ends the script if it cannot be loaded.
 postgres_need_library() {
-  for place in '' $(echo "$path" | tr : ' '); do
+  for place in '' $(words_of "$path" :); do
     [ -f "$place/${1%.so}.so" ] || continue
     need_library "$place/${1%.so}.so"
     return

@@ -44,10 +44,13 @@ postgres_probe_as_replica() (
   esac
 )
 
+postgres_note_result() { result=$1; }
+
 # HOST:PORT. The server's errors may be in any language, so pg_isready tells a rejected sign-in from an outage.
 postgres_probe_at() (
   if said=$(postgres_ask_member "$1" superuser false "$(postgres_probe_query)" 2>&1); then
-    printf '%s\n' "$said" | tail -n 1
+    each_line "$said" postgres_note_result
+    printf '%s\n' "${result-}"
     exit
   fi
   reason=$(printf '%s\n' "$said" | sed -n '1s/.*failed: //; 1p')
@@ -63,7 +66,8 @@ postgres_probe_at() (
 
 # Prints the HOST:PORT at which other members reach this node's PostgreSQL, and sets $own to it.
 postgres_own_address() {
-  own=$(patroni_option postgresql.connect_address || patroni_listener postgresql.listen)
+  patroni_lookup postgresql.connect_address || patroni_lookup_listener postgresql.listen
+  own=$option
   case $own in *:*[0-9]) ;; *) own=$own:5432 ;; esac
   printf '%s\n' "$own"
 }
@@ -79,6 +83,13 @@ postgres_member_addresses() (
     sed -En "s/^primary_conninfo.* host=([^ ',]+) port=([0-9]+).*/\1:\2/p" "$folder/postgresql.conf"
 )
 
+# LINE of patroni_listed
+patroni_note_primary() {
+  case $1 in '0 '*) set -- "${1#* * }" ;; *) return 0 ;; esac
+  address=${1#* }
+  case ${address%% *} in ?*:[0-9]*) primary_url=${1%% *} addresses=${address%% *} ;; esac
+}
+
 # Patroni only saves the search for the primary. Without its word, all members are asked at once, and the first that
 # serves ends the attempt.
 patroni_probe() (
@@ -93,9 +104,8 @@ patroni_probe() (
     *) ! grep -qs '"standby_cluster": *{ *"' "$data/patroni.dynamic.json" || wanted=standby ;;
   esac
   members=$(printf '%s\n' "$list" | patroni_listed)
-  primary=$(printf '%s\n' "$members" | awk '$1 == 0 && $4 ~ /.:[0-9]+$/ { print $3, $4 }')
-  primary_url=${primary% *}
-  addresses=${primary#* }
+  primary_url='' addresses=''
+  each_line "$members" patroni_note_primary
   [ -n "$addresses" ] || addresses=$(postgres_member_addresses "$members" | sort -u)
   set -f
   for address in $addresses; do

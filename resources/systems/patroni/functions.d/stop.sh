@@ -20,12 +20,12 @@ postgres_logical_consumers() {
 }
 
 # PostgreSQL does not show which sessions have begun a backup, so they are known by their name or last statement.
-postgres_check_backups() (
+postgres_check_backups() {
   backups=$(postgres_clients "pid in (select pid from pg_stat_replication where state = 'backup')
     or backend_type = 'client backend' and (query ~* 'pg_(backup_start|start_backup) *[(]'
     or application_name in ('pgBackRest [backup]', 'pg_probackup', 'barman_backup', 'pg_dump', 'pg_dumpall'))") || exit
   [ -z "$backups" ] || die "A backup is running, and would be aborted: $(postgres_client_list "$backups")."
-)
+}
 
 postgres_unarchived() {
   postgres_rows "select left(file, -length('.ready')) from pg_ls_dir('pg_wal/archive_status') file
@@ -36,12 +36,12 @@ postgres_unarchived() {
 }
 
 # A command that hangs has never failed, so the archiver must show that it gets through what is waiting now.
-postgres_check_archiver() (
+postgres_check_archiver() {
   wait_seconds=20
-  deadline=$(($(date +%s) + wait_seconds))
   waiting=$(postgres_unarchived) || exit
+  [ -n "$waiting" ] || exit 0
   newest=$(printf '%s\n' "$waiting" | tail -n 1)
-  [ -n "$newest" ] || exit 0
+  deadline=$(($(date +%s) + wait_seconds))
   while [ "$(date +%s)" -lt "$deadline" ]; do
     sleep 1
     waiting=$(postgres_unarchived) || exit
@@ -51,20 +51,22 @@ postgres_check_archiver() (
     from pg_stat_archiver where last_failed_time > coalesce(last_archived_time, '-infinity')") || exit
   die "The WAL archiver is stuck or behind: $newest was not archived within $wait_seconds s." \
     "Files waiting: $(printf '%s\n' "$waiting" | wc -l).$failure"
-)
+}
 
-patroni_check_replication_clients() (
+patroni_check_replication_clients() {
   logical=$(postgres_logical_consumers) || exit
   physical=$(postgres_clients "datid is null and pid in (select pid from pg_stat_replication
     where state <> 'backup')") || exit
-  members=$(observe patroni_members | cut -d ' ' -f 5- | sed 's/.*/ "&" (/')
-  physical=$(printf '%s\n' "$physical" | grep -vFe "$members") || true
+  if [ -n "$physical" ]; then
+    members=$(print_once observe patroni_members | sed -E 's/^([^ ]* ){4}(.*)/ "\2" (/')
+    physical=$(printf '%s\n' "$physical" | grep -vFe "$members") || true
+  fi
   [ -z "$logical" ] ||
     printf '%s\n' "Logical consumers are disconnected if they hold up the stop: $(postgres_client_list "$logical")."
   [ -z "$physical" ] ||
     printf '%s\n' "The stop waits for replication clients that are no members: $(postgres_client_list "$physical")."
   [ -z "$logical$physical" ]
-)
+}
 
 # Sets $postmaster. A server that is stopping accepts no connection, so this reads its lock file.
 postgres_is_stopping() {
@@ -84,15 +86,20 @@ postgres_titles() (
 # shellcheck disable=SC2046 # numbers
 postgres_processes() { postgres_titles $(process_children "$postmaster"); }
 
-postgres_check_suspended() (
+postgres_check_suspended() {
   postgres_is_up || not_applicable
-  postmaster=$(observe head -n 1 "$data/postmaster.pid") || exit
-  children=$(observe process_children "$postmaster") || exit
-  # shellcheck disable=SC2046,SC2086 # numbers
-  suspended=$(postgres_titles $(grep -ls '^State:.T' $(printf '/proc/%s/status\n' $children) | cut -d / -f 3))
+  read -r postmaster <"$data/postmaster.pid" || fail_unknown "$data/postmaster.pid cannot be read."
+  children=$(process_children "$postmaster")
+  [ -n "$children" ] || fail_unknown "The processes of PostgreSQL were not found."
+  set --
+  for child in $children; do set -- "$@" "/proc/$child/status"; done
+  stopped=$(grep -ls '^State:.T' "$@") || true
+  [ -n "$stopped" ] || exit 0
+  # shellcheck disable=SC2046 # numbers
+  suspended=$(postgres_titles $(printf '%s\n' "$stopped" | cut -d / -f 3))
   [ -n "$suspended" ] || exit 0
   die "The stop would wait for: $(postgres_client_list "$suspended")."
-)
+}
 
 # LINES of postgres_logical_consumers. Their slots keep the confirmed position, so they miss nothing by this.
 # Prints those that it has signalled.

@@ -3,11 +3,11 @@
 # shellcheck shell=sh disable=SC2154,SC2015,SC2030,SC2031
 
 # URL. Prints the furthest position in the write-ahead log that this member has, and the one that it has applied.
-patroni_positions() { patroni_api -f --url "$1/patroni" | json_flatten | patroni_positions_in; }
+patroni_positions() { patroni_api -f --url "$1/patroni" | exec_json_flatten | patroni_positions_in; }
 
-# The same for the flattened status on standard input.
+# The same for the flattened status on standard input. It belongs in a pipeline.
 patroni_positions_in() {
-  awk -F = '
+  exec awk -F = '
     $1 ~ /^xlog\..*location$/ && $2 + 0 > furthest + 0 { furthest = $2 }
     $1 ~ /^xlog\.(replayed_)?location$/ { applied = $2 }
     END { print furthest + 0 ? furthest : 0, applied + 0 ? applied : 0 }'
@@ -16,7 +16,7 @@ patroni_positions_in() {
 # URL. Patroni does not judge the lag of a replica with the tag noloadbalance, so that is computed here.
 patroni_in_sync() (
   patroni_api -f -o /dev/null --url "$1/replica?lag=$max_lag" 2>/dev/null && exit
-  patroni_api -f --url "$1/health" | json_flatten | grep -qix tags.noloadbalance=true || exit
+  patroni_api -f --url "$1/health" | exec_json_flatten | grep -qix tags.noloadbalance=true || exit
   primary=$(patroni_positions "$(patroni_members | awk '$1 == 0 { print $3 }')")
   replica=$(patroni_positions "$1")
   bytes_max=$(printf '%s\n' "$max_lag" | tr -d ' B' | tr k K | numfmt --from iec) || exit
@@ -26,28 +26,33 @@ patroni_in_sync() (
 # Prints the lines of patroni_members for those whose role and tags let them take over, the best first.
 # A standby cluster has no synchronous standby, whatever its configuration says.
 patroni_candidates() (
-  all=$(observe patroni_members) || exit
-  config=$(observe patroni_ask config) || exit
+  all=$(print_once observe patroni_members) || exit
+  patroni_read_reply config || fail_unknown "Patroni does not report its configuration."
   ranks=12
-  ! printf '%s\n' "$config" | grep -qixE 'synchronous_mode=(true|on|yes|1|quorum)' || ranks=1
-  [ "$(patroni_ask cluster | grep -c '\.role=standby_leader$')" = 0 ] || ranks=12
-  ! printf '%s\n' "$all" | grep -q '^1 ' || ranks=1
+  if patroni_is_synchronous synchronous_mode; then
+    case $(patroni_ask cluster) in *.role=standby_leader*) ;; *) ranks=1 ;; esac
+  fi
+  ! has_line_starting '1 ' "$all" || ranks=1
   printf '%s\n' "$all" | grep "^[$ranks] " || true
 )
 
 # URL HOST:PORT NAME. On the primary, fails with the reason why this candidate cannot take over now.
 patroni_judge_candidate() (
   default_lag_bytes=1048576
-  patroni_followers "$endpoint" | grep -qxFe "$3" || die "$3 does not stream from the primary."
   # The primary is asked first, so that what it writes meanwhile does not count as lag.
-  primary=$(patroni_positions "$endpoint")
+  own=$(patroni_api -f --url "$endpoint/patroni" | exec_json_flatten) || true
+  printf '%s\n' "$own" | patroni_followers_in | grep -qxFe "$3" || die "$3 does not stream from the primary."
+  primary=$(printf '%s\n' "$own" | patroni_positions_in)
   status=$(patroni_api -f --url "$1/patroni" 2>/dev/null) || die "Patroni on $3 does not respond."
-  status=$(printf '%s\n' "$status" | json_flatten)
-  ! printf '%s\n' "$status" | grep -qx watchdog_failed=true || die "$3 cannot use its required watchdog."
-  ! printf '%s\n' "$status" | grep -qix tags.nofailover=true || die "$3 has the tag nofailover."
+  status=$(printf '%s\n' "$status" | exec_json_flatten)
+  read_value watchdog_failed "$status"
+  [ "$q_value" != true ] || die "$3 cannot use its required watchdog."
+  read_value tags.nofailover "$status"
+  case $q_value in [tT][rR][uU][eE]) die "$3 has the tag nofailover." ;; esac
   patroni_in_sync "$1" || die "$3 is more than $max_lag behind."
-  bytes_max=$(patroni_ask config | value_of maximum_lag_on_failover | grep -x '[0-9][0-9]*') ||
-    bytes_max=$default_lag_bytes
+  patroni_read_reply config || true
+  read_value maximum_lag_on_failover "$reply_lines"
+  case $q_value in '' | *[!0-9]*) bytes_max=$default_lag_bytes ;; *) bytes_max=$q_value ;; esac
   replica=$(printf '%s\n' "$status" | patroni_positions_in)
   [ $((${primary% *} - ${replica% *})) -le "$bytes_max" ] || die "$3 is more than maximum_lag_on_failover behind."
   [ ! -x "$bin/pg_isready" ] || postgres_accepts "$2" 2 >/dev/null || die "$3 accepts no connections at $2."
@@ -67,9 +72,11 @@ patroni_successor() (
       printf '%s\n' "successor=$name"
       break
     done)
-    printf '%s\n' "$verdicts" | value_of successor | grep . && exit
+    read_value successor "$verdicts"
+    [ -z "$q_value" ] || { printf '%s\n' "$q_value" && exit; }
     [ "$(date +%s)" -lt "$deadline" ] || break
     sleep 1
+    read_afresh
   done
   barred='Tags can bar a replica, and synchronous mode allows only a synchronous standby.'
   die "No replica${new_leader:+ named $new_leader} can take over, so the primary was left alone." \
@@ -101,7 +108,7 @@ patroni_check_successor() {
 
 # RANK. Another member leads, and those up to this rank follow it, directly or in a cascade.
 patroni_settled() (
-  [ "$(patroni_api -f --url "$endpoint/health" | json_flatten | value_of role)" = replica ] ||
+  [ "$(patroni_api -f --url "$endpoint/health" | exec_json_flatten | value_of role)" = replica ] ||
     die "This node is not a running replica."
   all=$(patroni_members)
   patroni_api -f -o /dev/null --url "$(echo "$all" | awk '$1 == 0 { print $3 }')/leader" ||
