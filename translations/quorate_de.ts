@@ -1498,10 +1498,6 @@
         <translation>Die Antwort ist größer als %1 Bytes</translation>
     </message>
     <message>
-        <source>The response is nested more than %1 levels deep or has more than %2 values</source>
-        <translation>Die Antwort ist tiefer als %1 Ebenen verschachtelt oder hat mehr als %2 Werte</translation>
-    </message>
-    <message>
         <source>Not JSON at byte %1: %2</source>
         <translation>Kein JSON bei Byte %1: %2</translation>
     </message>
@@ -4073,10 +4069,6 @@
     <message>
         <source>The download for %1 is incomplete or is not valid base64</source>
         <translation>Der Download für %1 ist unvollständig oder kein gültiges Base64</translation>
-    </message>
-    <message>
-        <source>Check the free disk space and the folder&apos;s permissions</source>
-        <translation>Prüfen Sie den freien Speicherplatz und die Berechtigungen des Ordners</translation>
     </message>
     <message>
         <source>Check the host and the network connection to it</source>
@@ -6848,10 +6840,6 @@
         <translation>%1 ist hier nicht erlaubt; verwenden Sie normale Leerzeichen</translation>
     </message>
     <message>
-        <source>the file is larger than %1 bytes</source>
-        <translation>die Datei ist größer als %1 Bytes</translation>
-    </message>
-    <message>
         <source>not valid YAML: %1</source>
         <translation>kein gültiges YAML: %1</translation>
     </message>
@@ -8571,10 +8559,6 @@
         <translation>Fehlt: manifest.json</translation>
     </message>
     <message>
-        <source>Intact: unchanged since %1 signed it. Verify the fingerprint with the signer</source>
-        <translation>Intakt: unverändert seit der Signatur durch %1. Gleichen Sie den Fingerabdruck mit dem Unterzeichner ab</translation>
-    </message>
-    <message>
         <source>Not fully verified: %1</source>
         <translation>Nicht vollständig geprüft: %1</translation>
     </message>
@@ -8589,10 +8573,6 @@
     <message>
         <source>Do not rely on this archive. Request a new copy</source>
         <translation>Verlassen Sie sich nicht auf dieses Archiv. Fordern Sie eine neue Kopie an</translation>
-    </message>
-    <message>
-        <source>%1 is larger than %2 bytes</source>
-        <translation>%1 ist größer als %2 Bytes</translation>
     </message>
     <message>
         <source>Cannot read the archive: %1</source>
@@ -11483,10 +11463,6 @@
         <translation>Begrenzen Sie seine Ausgabe in der Systemdefinition</translation>
     </message>
     <message>
-        <source>Check the folder and the free space on this computer</source>
-        <translation>Prüfen Sie den Ordner und den freien Speicherplatz auf diesem Computer</translation>
-    </message>
-    <message>
         <source>the SHA-256 checksum does not match</source>
         <translation>Die SHA-256-Prüfsumme stimmt nicht</translation>
     </message>
@@ -13149,10 +13125,6 @@
     <message>
         <source>Show or set how many days detailed records are kept</source>
         <translation>Aufbewahrungsdauer der Detaildaten in Tagen anzeigen oder festlegen</translation>
-    </message>
-    <message>
-        <source>Check that the folder is writable and has free space</source>
-        <translation>Prüfen Sie, ob der Ordner beschreibbar ist und genug Speicherplatz frei ist</translation>
     </message>
     <message numerus="yes">
         <source>%n more rows are not shown. Use --csv or --json to get all rows</source>
@@ -19776,10 +19748,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Die installierte Version lässt sich für ein Rollback sichern</translation>
     </message>
     <message>
-        <source>You can still upgrade. To be able to roll back, correct this first.</source>
-        <translation>Das Upgrade ist trotzdem möglich. Um es zurückrollen zu können, beheben Sie dies zuerst.</translation>
-    </message>
-    <message>
         <source>The former version is on the node</source>
         <translation>Die frühere Version liegt auf dem Knoten</translation>
     </message>
@@ -21042,10 +21010,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>To roll back the latest upgrade, choose run %1</source>
         <translation>Wählen Sie den Lauf %1, um das letzte Upgrade zurückzurollen</translation>
-    </message>
-    <message>
-        <source>The configuration has not changed since the upgrade began</source>
-        <translation>Die Konfiguration ist seit dem Beginn des Upgrades unverändert</translation>
     </message>
     <message>
         <source>Copies are kept on the node. Apply any change that you still need afterwards.</source>
@@ -25520,10 +25484,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Die jetzigen Daten des Replikats lassen sich aufbewahren</translation>
     </message>
     <message>
-        <source>If you may need it, free some disk space or copy it elsewhere first.</source>
-        <translation>Falls Sie sie noch brauchen könnten, geben Sie Speicherplatz frei, oder kopieren Sie sie zuerst an einen anderen Ort.</translation>
-    </message>
-    <message>
         <source>The write-ahead log stays in its folder</source>
         <translation>Das Write-Ahead-Log bleibt in seinem Ordner</translation>
     </message>
@@ -25876,10 +25836,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Patroni auf {nodes} starten</translation>
     </message>
     <message>
-        <source>This is safe for a replica. If the node was the primary, it rejoins as a replica, and writes that only it has are lost.</source>
-        <translation>Für ein Replikat ist das ungefährlich. War der Knoten der Primärserver, tritt er als Replikat wieder bei; Schreibvorgänge, die nur er hat, gehen verloren.</translation>
-    </message>
-    <message>
         <source>Stop the primary that does not hold the leader lock</source>
         <translation>Den Primärserver stoppen, der die Leader-Sperre nicht hält</translation>
     </message>
@@ -25934,10 +25890,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>The leader lock has expired, and no replica has taken it; lag, synchronous mode or the tag nofailover may bar them. Remove that tag first. If the primary cannot return, make sure that it is off. Then run &quot;patronictl -c {detail} failover&quot;, and choose the replica with the least lag. Writes that have not reached it are lost.</source>
         <translation>Die Leader-Sperre ist abgelaufen, und kein Replikat hat sie übernommen; Rückstand, der synchrone Modus oder das Tag nofailover können das verhindern. Entfernen Sie zuerst dieses Tag. Kann der Primärserver nicht zurückkehren, stellen Sie sicher, dass er ausgeschaltet ist. Führen Sie dann „patronictl -c {detail} failover“ aus und wählen Sie das Replikat mit dem geringsten Rückstand. Schreibvorgänge, die es nicht erreicht haben, gehen verloren.</translation>
-    </message>
-    <message>
-        <source>A former primary is rewound when it rejoins, and writes that only it has are lost. Copy its data folder first if you need them.</source>
-        <translation>Ein früherer Primärserver wird beim Wiederbeitritt zurückgesetzt; Schreibvorgänge, die nur er hat, gehen verloren. Kopieren Sie vorher seinen Datenordner, falls Sie sie brauchen.</translation>
     </message>
     <message>
         <source>Repair PostgreSQL on {nodes}, or release its leader lock</source>
@@ -29829,6 +29781,154 @@ Weitere Hilfe
     <message>
         <source>PgBouncer may be paused until it gets the signal USR2</source>
         <translation>PgBouncer ist möglicherweise pausiert, bis er das Signal USR2 erhält</translation>
+    </message>
+    <message>
+        <source>The JSON is nested more than %1 levels deep or has more than %2 values</source>
+        <translation>Das JSON ist tiefer als %1 Ebenen verschachtelt oder hat mehr als %2 Werte</translation>
+    </message>
+    <message>
+        <source>the file is read-only</source>
+        <translation>die Datei ist schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>the finished file cannot be given this name</source>
+        <translation>die fertige Datei kann diesen Namen nicht erhalten</translation>
+    </message>
+    <message>
+        <source>The table has more than %1 columns</source>
+        <translation>Die Tabelle hat mehr als %1 Spalten</translation>
+    </message>
+    <message>
+        <source>Export only the columns that describe the sessions</source>
+        <translation>Exportieren Sie nur die Spalten, die die Sitzungen beschreiben</translation>
+    </message>
+    <message>
+        <source>one value has more than %1 parts</source>
+        <translation>ein Wert hat mehr als %1 Teile</translation>
+    </message>
+    <message>
+        <source>the file is larger than %1</source>
+        <translation>die Datei ist größer als %1</translation>
+    </message>
+    <message>
+        <source>The key of %1 is not a known or expected one. Ask the signer for the fingerprint, and compare it</source>
+        <translation>Der Schlüssel von %1 ist weder bekannt noch erwartet. Fragen Sie den Unterzeichner nach dem Fingerabdruck, und vergleichen Sie ihn</translation>
+    </message>
+    <message>
+        <source>Intact: unchanged since %1 signed it</source>
+        <translation>Intakt: unverändert, seit %1 es signiert hat</translation>
+    </message>
+    <message>
+        <source>The cluster can still survive another failure</source>
+        <translation>Der Cluster übersteht noch einen weiteren Ausfall</translation>
+    </message>
+    <message>
+        <source>Cannot move %1 to %2</source>
+        <translation>%1 kann nicht nach %2 verschoben werden</translation>
+    </message>
+    <message>
+        <source>To connect it again, give its name. To add another instance, give the setting &quot;unit&quot;</source>
+        <translation>Um ihn erneut zu verbinden, geben Sie seinen Namen an. Für eine weitere Instanz geben Sie die Einstellung „unit“ an</translation>
+    </message>
+    <message>
+        <source>Another cluster is already named %1</source>
+        <translation>Ein anderer Cluster heißt bereits %1</translation>
+    </message>
+    <message>
+        <source>Choose another name. To change that cluster&apos;s hosts, edit it</source>
+        <translation>Wählen Sie einen anderen Namen. Um die Hosts jenes Clusters zu ändern, bearbeiten Sie ihn</translation>
+    </message>
+    <message>
+        <source>Change the cluster&apos;s name on this computer</source>
+        <translation>Den Namen des Clusters auf diesem Computer ändern</translation>
+    </message>
+    <message>
+        <source>--signer needs a SHA-256 fingerprint</source>
+        <translation>--signer braucht einen SHA-256-Fingerabdruck</translation>
+    </message>
+    <message>
+        <source>The signer finds it under Help &gt; About Quorate</source>
+        <translation>Der Unterzeichner findet ihn unter Hilfe &gt; Über Quorate</translation>
+    </message>
+    <message>
+        <source>the fingerprint of the expected signer&apos;s key (may be repeated)</source>
+        <translation>der Fingerabdruck des Schlüssels des erwarteten Unterzeichners (wiederholbar)</translation>
+    </message>
+    <message>
+        <source>This computer&apos;s clock was set back. The monitor restarts.</source>
+        <translation>Die Uhr dieses Computers wurde zurückgestellt. Der Monitor startet neu.</translation>
+    </message>
+    <message>
+        <source>The clocks change at &quot;%1&quot;, so that time occurs twice or not at all</source>
+        <translation>Um „%1“ wird die Uhr umgestellt; diese Zeit gibt es daher zweimal oder gar nicht</translation>
+    </message>
+    <message>
+        <source>Add its offset from UTC, as in 2027-10-31T02:30+02:00</source>
+        <translation>Ergänzen Sie den Abstand zu UTC, wie in 2027-10-31T02:30+02:00</translation>
+    </message>
+    <message>
+        <source>Correct this first, unless you can do without a rollback.</source>
+        <translation>Beheben Sie das zuerst, sofern Sie nicht auf einen Rollback verzichten können.</translation>
+    </message>
+    <message>
+        <source>No member of Consul or ZooKeeper goes down with the host</source>
+        <translation>Mit dem Host fällt kein Mitglied von Consul oder ZooKeeper aus</translation>
+    </message>
+    <message>
+        <source>Quorate cannot verify that store&apos;s quorum. Make sure that its other members are healthy.</source>
+        <translation>Quorate kann das Quorum dieses Speichers nicht prüfen. Stellen Sie sicher, dass seine anderen Mitglieder intakt sind.</translation>
+    </message>
+    <message>
+        <source>Free some disk space. If you do not need the data, or have copied it elsewhere, override this check.</source>
+        <translation>Schaffen Sie Speicherplatz. Wenn Sie die Daten nicht brauchen oder anderswohin kopiert haben, übergehen Sie diese Prüfung.</translation>
+    </message>
+    <message>
+        <source>The file expands to more than 250 times its size</source>
+        <translation>Die Datei wächst beim Entpacken auf mehr als das 250-Fache</translation>
+    </message>
+    <message>
+        <source>Check that it is the right file, and import it as plain text</source>
+        <translation>Prüfen Sie, ob es die richtige Datei ist, und importieren Sie sie als einfachen Text</translation>
+    </message>
+    <message>
+        <source>The former version accepts the edits made since the upgrade began</source>
+        <translation>Die frühere Version akzeptiert die Änderungen seit Beginn des Upgrades</translation>
+    </message>
+    <message>
+        <source>Any v2 keys can be saved beside the snapshot</source>
+        <translation>Etwaige v2-Schlüssel können neben dem Snapshot gesichert werden</translation>
+    </message>
+    <message>
+        <source>Copy them first, for example with &quot;etcdctl backup&quot; of etcd 3.4 or 3.5.</source>
+        <translation>Kopieren Sie sie zuerst, zum Beispiel mit „etcdctl backup“ von etcd 3.4 oder 3.5.</translation>
+    </message>
+    <message>
+        <source>A reload changes only the certificates</source>
+        <translation>Ein Neuladen ändert nur die Zertifikate</translation>
+    </message>
+    <message>
+        <source>Review those edits, and reload the service or undo them.</source>
+        <translation>Prüfen Sie diese Änderungen, und laden Sie den Dienst neu oder nehmen Sie sie zurück.</translation>
+    </message>
+    <message>
+        <source>Commits that only a former primary has can be kept</source>
+        <translation>Commits, die nur ein früherer Primärserver hat, können aufbewahrt werden</translation>
+    </message>
+    <message>
+        <source>This is safe for a replica. If the node was the primary, it rejoins as a replica, and writes that only it has are kept in a copy of its data.</source>
+        <translation>Für ein Replikat ist das ungefährlich. War der Knoten der Primärserver, tritt er als Replikat wieder bei, und Schreibvorgänge, die nur er hat, bleiben in einer Kopie seiner Daten erhalten.</translation>
+    </message>
+    <message>
+        <source>A former primary is rewound when it rejoins. If it has commits that the new primary lacks, its data is first copied beside its folder.</source>
+        <translation>Ein früherer Primärserver wird beim Wiederbeitritt zurückgesetzt. Hat er Commits, die dem neuen Primärserver fehlen, werden seine Daten zuvor neben ihren Ordner kopiert.</translation>
+    </message>
+    <message>
+        <source>The checks have found more than you accepted: %1</source>
+        <translation>Die Prüfungen haben mehr gefunden, als Sie akzeptiert haben: %1</translation>
+    </message>
+    <message>
+        <source>Create the plan again</source>
+        <translation>Erstellen Sie den Plan neu</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,7 @@
 #include "app/sandbox/Files.h"
 
 #include "core/base/Json.h"
+#include "core/base/NewFile.h"
 #include "core/base/PlainFile.h"
 #include "core/os/Os.h"
 
@@ -10,7 +11,6 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QJsonDocument>
-#include <QSaveFile>
 
 #include <cstdio>
 #include <openssl/evp.h>
@@ -31,16 +31,8 @@ tl::unexpected<Error> systemError(const char* what, const QString& path)
 
 Result<void> writeDurably(const QString& path, const QByteArray& bytes, Access access)
 {
-    QSaveFile file(path);
-    const bool isPrivate = access == Access::OwnerOnly;
-    if (!file.open(QIODevice::WriteOnly)
-        || (isPrivate && !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner))
-        || file.write(bytes) != bytes.size() || !file.commit()
-        || (isPrivate && !os::makePrivate(path))) { // Windows ignores the permissions
-        return systemError("cannot write", path);
-    }
-    os::syncFolder(QFileInfo(path).absolutePath());
-    return {};
+    return saveFile(path, bytes, access == Access::OwnerOnly ? Readers::Owner : Readers::Usual,
+                    "file-system");
 }
 
 Result<void> writeDurably(const QString& path, const QJsonObject& object, Access access)

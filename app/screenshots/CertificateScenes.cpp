@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/screenshots/Scenes.h"
 
+#include "core/base/NewFile.h"
 #include "core/certificate/Request.h"
 #include "core/certificate/Rollout.h"
 #include "core/service/certificate/ByHand.h"
@@ -129,12 +130,12 @@ void addFiles(Stage& stage, ui::ExchangeController& work, bool hasOtherKey = fal
 {
     stage.folder = std::make_unique<QTemporaryDir>();
     QStringList paths{stage.folder->filePath(QStringLiteral("gateway-2026.crt"))};
-    static_cast<void>(service::writeFile(paths.last(), fixtures::serverPem()));
+    static_cast<void>(saveFile(paths.last(), fixtures::serverPem(), Readers::Usual));
     if (hasOtherKey) {
         const auto made = certificate::makeRequest({.commonName = QStringLiteral("any")});
         paths.append(stage.folder->filePath(QStringLiteral("gateway-2025.key")));
         static_cast<void>(
-            service::writeFile(paths.last(), certificate::openKeyPem(made->key).reveal()));
+            saveFile(paths.last(), certificate::openKeyPem(made->key).reveal(), Readers::Usual));
     }
     work.begin({});
     work.addFiles(paths);
@@ -232,7 +233,7 @@ Scene judgeScene(const char* name, const char* host)
                 stage->folder = std::make_unique<QTemporaryDir>();
                 const auto put = [&stage](const char* file, const QByteArray& pem) {
                     const QString path = stage->folder->filePath(QString::fromLatin1(file));
-                    static_cast<void>(service::writeFile(path, pem));
+                    static_cast<void>(saveFile(path, pem, Readers::Usual));
                     return path;
                 };
                 if (!host.isEmpty()) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/screenshots/Scenes.h"
 
+#include "core/base/NewFile.h"
 #include "core/base/PlainFile.h"
 #include "core/system/Folders.h"
 #include "ui/connect/CommandsPage.h"
@@ -91,7 +92,7 @@ QWidget* changedDefinition(std::unique_ptr<Stage>& stage, ui::Theme& theme)
             .and_then([&all](const systems::DefinitionPtr& first) { return all.accept(*first); })
             .and_then([&path] { return readPlainFile(path, kBytesMax); })
             .and_then([&path](QByteArray text) {
-                return savePlainFile(
+                return saveFile(
                     path,
                     text.replace("echo 'The definition has no status command yet.' >&2; exit 1",
                                  "curl -fsS -m 2 http://127.0.0.1:8080/status"));

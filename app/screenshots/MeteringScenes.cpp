@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/screenshots/Scenes.h"
 
-#include "core/base/PlainFile.h"
+#include "core/base/NewFile.h"
 #include "tests/fixtures/FixtureUsage.h"
 #include "tests/fixtures/Workbooks.h"
 #include "ui/common/table/TableView.h"
@@ -95,7 +95,7 @@ Scene importScene(const char* name, const char* file, const QByteArray& bytes,
                 stage = std::make_unique<Stage>(theme, fleet(fixtures::hostAccess()));
                 stage->folder = std::make_unique<QTemporaryDir>();
                 const QString path = stage->folder->filePath(QString::fromLatin1(file));
-                static_cast<void>(savePlainFile(path, bytes));
+                static_cast<void>(saveFile(path, bytes));
                 auto* dialog = new ui::ImportDialog(stage->context, metering::Zone(), path,
                                                     {options}, stage->window.get());
                 dialog->setAttribute(Qt::WA_DontShowOnScreen);

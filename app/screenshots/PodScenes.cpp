@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/screenshots/Scenes.h"
 
+#include "core/base/NewFile.h"
 #include "core/procedure/load/Loader.h"
 #include "ui/common/table/TableView.h"
 #include "ui/connect/ConnectDialog.h"
@@ -119,15 +120,13 @@ QWidget* kubeconfig(std::unique_ptr<Stage>& stage, ui::Theme& theme, ConnectStat
     const QTemporaryDir folder;
     const QString before = QDir::currentPath();
     QDir::setCurrent(folder.path()); // so that messages show a short, relative path
-    QFile file(QStringLiteral("config"));
-    if (!file.open(QIODevice::WriteOnly) || file.write(text) < 0) {
+    if (!saveFile(QStringLiteral("config"), text)) {
         return nullptr;
     }
-    file.close();
     auto* dialog = new ui::ConnectDialog(stage->context, stage->window.get());
     dialog->setAttribute(Qt::WA_DontShowOnScreen);
     dialog->show();
-    dialog->setClusterFile(file.fileName());
+    dialog->setClusterFile(QStringLiteral("config"));
     if (until == ConnectState::Program) {
         dialog->controller().useContext(QStringLiteral("shop-prod"));
     }

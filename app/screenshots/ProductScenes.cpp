@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/screenshots/Scenes.h"
 
+#include "core/base/NewFile.h"
 #include "core/service/change/MemberChanges.h"
 #include "tests/fixtures/GuidedMss.h"
 #include "tests/fixtures/StoppedEtcd.h"
@@ -421,9 +422,8 @@ QWidget* installFiles(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     const QTemporaryDir folder;
     QStringList paths;
     const auto add = [&](const char* name, const QByteArray& content) {
-        QFile file(folder.filePath(QLatin1String(name)));
-        if (file.open(QIODevice::WriteOnly) && file.write(content) > 0) {
-            paths.append(file.fileName());
+        if (const QString path = folder.filePath(QLatin1String(name)); saveFile(path, content)) {
+            paths.append(path);
         }
     };
     add("activation.host_access_for_the_cloud-14.2.0 (1).jaw", line + "\nsha256:" + sum);

@@ -6,15 +6,18 @@ quorate_library(NAME base
     Clock.cpp
     Error.cpp
     ErrorLine.cpp
+    HiddenSecrets.cpp
     HostOutput.cpp
     Json.cpp
     Log.cpp
+    NewFile.cpp
     PackedJson.cpp
     PlainFile.cpp
     Retry.cpp
     RunProgram.cpp
     Secret.cpp
     SecretText.cpp
+    SettledTime.cpp
     Text.cpp
     TextDecoder.cpp
     TextValue.cpp

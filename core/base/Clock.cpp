@@ -13,11 +13,15 @@ constexpr Millis kBeat = Seconds(2);
 /// This long without a heartbeat counts as a gap. Our own choice: longer than a busy program takes
 /// for anything, shorter than a response stays fresh (15 s).
 constexpr Millis kGapMin = Seconds(5);
+/// A smaller difference from the wall clock is drift. Each step that is followed counts as a gap.
+constexpr Millis kClockStepMin = Seconds(30);
+
+TimePoint wallTime() { return std::chrono::floor<Millis>(std::chrono::system_clock::now()); }
 
 } // namespace
 
 SystemClock::SystemClock()
-    : m_start(std::chrono::floor<Millis>(std::chrono::system_clock::now()))
+    : m_start(wallTime())
     , m_steadyStart(os::steadyNow())
     , m_lastBeat(m_start)
     , m_awakeSince(m_start)
@@ -27,8 +31,18 @@ SystemClock::~SystemClock() = default;
 
 TimePoint SystemClock::now() const
 {
-    return m_start + std::chrono::floor<Millis>(os::steadyNow() - m_steadyStart);
+    // The wall clock is read first, so that a delay between the two cannot look like a step.
+    const TimePoint wall = wallTime();
+    const TimePoint steady = m_start + std::chrono::floor<Millis>(os::steadyNow() - m_steadyStart);
+    Millis stepped = m_stepped;
+    if (wall - steady - stepped > kClockStepMin
+        && m_stepped.compare_exchange_strong(stepped, wall - steady)) {
+        return wall;
+    }
+    return steady + stepped;
 }
+
+bool SystemClock::wasSetBack() const { return now() - wallTime() > kClockStepMin; }
 
 TimePoint SystemClock::awakeSince() const
 {

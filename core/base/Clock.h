@@ -3,6 +3,7 @@
 
 #include "core/base/Time.h"
 
+#include <atomic>
 #include <memory>
 
 class QTimer;
@@ -26,19 +27,23 @@ public:
 };
 
 /// A monotonic system clock. It starts at wall time, then follows a clock that cannot be set and
-/// keeps running during sleep, so an observation never looks more recent than it is.
+/// keeps running during sleep, so an observation never looks more recent than it is. If the wall
+/// clock is set ahead, it follows, as after a sleep. It never goes back.
 class SystemClock final : public Clock {
 public:
     SystemClock();
     ~SystemClock() override;
     [[nodiscard]] TimePoint now() const override;
     [[nodiscard]] TimePoint awakeSince() const override;
+    /// Whether the wall clock is now behind this one. Only a new process can follow that.
+    [[nodiscard]] bool wasSetBack() const;
 
 private:
     void beat() const;
 
     TimePoint m_start;
     std::chrono::nanoseconds m_steadyStart;
+    mutable std::atomic<Millis> m_stepped{}; ///< in all
     mutable std::unique_ptr<QTimer> m_heart; ///< heartbeat, started by the first awakeSince()
     mutable TimePoint m_lastBeat;
     mutable TimePoint m_awakeSince;

@@ -47,8 +47,7 @@ std::optional<Error> checkLimits(const QByteArray& text, const JsonLimits& limit
         }
         if (depth > limits.depthMax || values > limits.valuesMax) {
             return protocolError(
-                Text::tr(
-                    "The response is nested more than %1 levels deep or has more than %2 values")
+                Text::tr("The JSON is nested more than %1 levels deep or has more than %2 values")
                     .arg(limits.depthMax)
                     .arg(limits.valuesMax));
         }

@@ -4,12 +4,14 @@
 #include <QFile>
 #include <QThread>
 
+#include <filesystem>
 #include <functional>
 
 namespace quorate {
 
-/// Renames a finished download to `path`, replacing the file there. A virus scanner briefly holds a
-/// file that was just closed, so this tries for 3 s. It blocks, but for less than a gap (ADR 12).
+/// Renames a finished file to `path`, replacing the file there in one step. A virus scanner briefly
+/// holds a file that was just closed, so this tries for 3 s. It blocks, but for less than a gap
+/// (ADR 12).
 [[nodiscard]] inline bool moveIntoPlace(
     QFile& file, const QString& path,
     const std::function<void(unsigned long)>& pause = [](unsigned long ms) { QThread::msleep(ms); })
@@ -21,8 +23,9 @@ namespace quorate {
     file.close();
     file.setFileName(name);
     for (int retries = 0;; ++retries) {
-        QFile::remove(path);
-        if (file.rename(path)) {
+        std::error_code error;
+        std::filesystem::rename(name.toStdU16String(), path.toStdU16String(), error);
+        if (!error) {
             return true;
         }
         if (retries == kRetriesMax) {

@@ -7,7 +7,6 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QSaveFile>
 
 namespace quorate {
 namespace {
@@ -62,7 +61,7 @@ Result<QByteArray> readPlainFile(const QString& path, qint64 bytesMax, const cha
     const qint64 size = file.size();
     if (size > bytesMax) {
         return fail(ErrorKind::Validation, QStringLiteral("file-too-large"),
-                    Text::tr("%1 is larger than %2").arg(path, toBytesText(bytesMax)),
+                    Text::tr("%1 is larger than %2").arg(path, toLimitText(bytesMax)),
                     Text::tr("Check that you chose the right file"));
     }
     QByteArray bytes = file.read(size);
@@ -77,18 +76,6 @@ Result<void> mayWrite(const QString& path, const char* code)
     const QFileInfo info(path);
     if (info.exists() && !info.isFile()) {
         return fail(unwritten(path, code, Text::tr("the path exists and is not a regular file")));
-    }
-    return {};
-}
-
-Result<void> savePlainFile(const QString& path, const QByteArray& bytes, const char* code)
-{
-    if (auto allowed = mayWrite(path, code); !allowed) {
-        return allowed;
-    }
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit()) {
-        return fail(unwritten(path, code, file.errorString()));
     }
     return {};
 }

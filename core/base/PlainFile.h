@@ -19,12 +19,8 @@ namespace quorate {
 /// other copy of the bytes in memory.
 [[nodiscard]] Result<QByteArray> readPlainFile(const QString& path, qint64 bytesMax,
                                                const char* code = "cannot-read");
-/// Checks that `path` is a regular file or does not exist. For callers with their own QSaveFile.
+/// Checks that `path` is a regular file or does not exist.
 [[nodiscard]] Result<void> mayWrite(const QString& path, const char* code = "cannot-write");
-/// Writes `bytes` atomically. Rejects devices, FIFOs and folders, because the file would replace
-/// them (even `/dev/null`, for all programs). Fails with Storage error `code`.
-[[nodiscard]] Result<void> savePlainFile(const QString& path, const QByteArray& bytes,
-                                         const char* code = "cannot-write");
 /// For file names that the user did not choose: checks that the file does not exist or holds
 /// exactly these bytes. Otherwise Conflict error "file-taken".
 [[nodiscard]] Result<void> mayTakeName(const QString& path, const QByteArray& bytes);

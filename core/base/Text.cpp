@@ -12,6 +12,11 @@ QString toBytesText(qint64 bytes)
     return QLocale::c().formattedDataSize(bytes, decimals, QLocale::DataSizeSIFormat);
 }
 
+QString toLimitText(qint64 bytes)
+{
+    return QLocale::c().formattedDataSize(bytes, 0, QLocale::DataSizeIecFormat);
+}
+
 QString withoutNumbers(QString text)
 {
     return text.removeIf([](QChar c) { return c.isDigit(); });

@@ -107,6 +107,8 @@ private:
 
 /// "12.0 GB", "512 MB", "2.1 TB": powers of ten, as used by disk makers and vendor documentation.
 QString toBytesText(qint64 bytes);
+/// "256 KiB", "16 MiB": a limit, as docs/limits.md states it.
+QString toLimitText(qint64 bytes);
 /// For comparing messages while ignoring counters and times: "3 of 10 pods" equals "4 of 10 pods".
 QString withoutNumbers(QString text);
 

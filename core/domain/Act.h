@@ -188,6 +188,8 @@ struct OperationStatus {
     std::optional<Error> error{};    ///< set when Failed
     QString output{};                ///< the end of what a job has printed so far
     bool isOutputIncomplete = false; ///< the node's disk is full
+    /// `output` with its secrets, for capturing a value. Never shown or journalled.
+    QString unfiltered{};
     bool operator==(const OperationStatus&) const = default;
 };
 

@@ -36,6 +36,7 @@ quorate_library(NAME metering_store
     store/ExportRows.cpp
     store/PastImports.cpp
     store/PoolSpans.cpp
+    store/UsageClock.cpp
     store/UsageDatabase.cpp
     store/UsageDays.cpp
     store/UsageDeletion.cpp

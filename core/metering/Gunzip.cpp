@@ -5,6 +5,13 @@
 
 namespace quorate::metering {
 
+Error overExpansion()
+{
+    return makeError(ErrorKind::Validation, QStringLiteral("file-too-large"),
+                     Text::tr("The file expands to more than 250 times its size"),
+                     Text::tr("Check that it is the right file, and import it as plain text"));
+}
+
 Gunzip::Gunzip(QIODevice& device)
     : m_device(device)
     , m_stream(std::make_unique<z_stream>())
@@ -26,6 +33,7 @@ Result<QByteArray> Gunzip::next(qint64 size)
     while (stream.avail_out > 0) {
         if (stream.avail_in == 0) {
             m_input = m_device.read(kInputBytes);
+            m_packed += m_input.size();
             stream.next_in = reinterpret_cast<Bytef*>(m_input.data());
             stream.avail_in = uInt(m_input.size());
         }
@@ -49,6 +57,9 @@ Result<QByteArray> Gunzip::next(qint64 size)
     }
     piece.chop(stream.avail_out);
     m_total += piece.size();
+    if (expandsTooMuch(m_packed - stream.avail_in, m_total)) {
+        return fail(overExpansion());
+    }
     if (m_total > kBytesMax) {
         return fail(ErrorKind::Validation, QStringLiteral("file-too-large"),
                     Text::tr("The gzip file expands to more than 4 GiB"),

@@ -11,6 +11,13 @@ struct z_stream_s;
 
 namespace quorate::metering {
 
+/// Whether so much cannot be real usage. Only a repeated row or tag shrinks by more than 250.
+[[nodiscard]] constexpr bool expandsTooMuch(qint64 packedBytes, qint64 expandedBytes)
+{
+    return expandedBytes > qint64(16) << 20 && expandedBytes > 250 * packedBytes;
+}
+[[nodiscard]] Error overExpansion();
+
 /// Decompresses a gzip file piece by piece and verifies its checksums. zlib's `gzread` does not
 /// fit: it silently drops whatever follows a member, unless another member follows at once.
 class Gunzip {
@@ -28,6 +35,7 @@ private:
     QIODevice& m_device;
     std::unique_ptr<z_stream_s> m_stream;
     QByteArray m_input;
+    qint64 m_packed = 0;
     qint64 m_total = 0;
     bool m_isWhole = false; ///< the input so far ends with a complete member
 };

@@ -433,13 +433,20 @@ Result<TableHead> bestHead(QIODevice& device, const ReadOptions& options, char s
     }
     std::vector<QStringList> first;
     std::vector<qint64> lines;
+    std::size_t tooWide = 0;
     while (first.size() < kHeadRowsMax + kSampleRows && rows->nextRow()) {
+        tooWide += rows->cells().size() > kColumnsMax ? 1 : 0;
         first.push_back(rows->cells().size() > kColumnsMax ? QStringList()
                                                            : textsOf(rows->cells()));
         lines.push_back(rows->line());
     }
     if (auto read = rows->outcome(); !read) {
         return fail(std::move(read).error());
+    }
+    if (!first.empty() && tooWide * 2 > first.size()) {
+        return fail(ErrorKind::Validation, QStringLiteral("too-many-columns"),
+                    Text::tr("The table has more than %1 columns").arg(kColumnsMax),
+                    Text::tr("Export only the columns that describe the sessions"));
     }
     TableHead best;
     best.names.fill(-1);

@@ -23,7 +23,7 @@ enum class Family { Linux, MacOs, Windows };
 /// console shows UTF-8. On macOS, programs are found as in a shell, and App Nap is held off.
 void prepareProcess();
 
-/// The login name of the user, or "operator" if the environment has none.
+/// The name of the account that this process runs as. No variable can change it.
 [[nodiscard]] QString userName();
 
 /// Monotonic time that includes the time during which the computer slept.
@@ -40,6 +40,8 @@ void syncFolder(const QString& folder);
 /// The file's permissions. On Windows, those of "others" are what the access list grants to broad
 /// groups such as Everyone and Users.
 [[nodiscard]] QFileDevice::Permissions permissionsOf(const QFileDevice& file);
+/// What a new file gets by default.
+[[nodiscard]] QFileDevice::Permissions usualFilePermissions();
 /// Lets only the current user access an existing file or folder.
 [[nodiscard]] bool makePrivate(const QString& path);
 

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include <fcntl.h>
+#include <pwd.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <termios.h>
@@ -123,8 +124,25 @@ private:
 
 QString userName()
 {
-    const QString user = qEnvironmentVariable("USER");
-    return user.isEmpty() ? qEnvironmentVariable("USERNAME", QStringLiteral("operator")) : user;
+    const passwd* account = ::getpwuid(::geteuid());
+    return account != nullptr ? QString::fromLocal8Bit(account->pw_name)
+                              : QStringLiteral("uid-%1").arg(::geteuid());
+}
+
+QFileDevice::Permissions usualFilePermissions()
+{
+    // The mask can only be read by setting it. The strictest one is safe for other threads.
+    static const mode_t mask = [] {
+        const mode_t present = ::umask(S_IRWXG | S_IRWXO);
+        ::umask(present);
+        return present;
+    }();
+    QFileDevice::Permissions usual = QFile::ReadOwner | QFile::WriteOwner;
+    usual.setFlag(QFile::ReadGroup, (mask & S_IRGRP) == 0);
+    usual.setFlag(QFile::WriteGroup, (mask & S_IWGRP) == 0);
+    usual.setFlag(QFile::ReadOther, (mask & S_IROTH) == 0);
+    usual.setFlag(QFile::WriteOther, (mask & S_IWOTH) == 0);
+    return usual;
 }
 
 bool syncFile(int handle)

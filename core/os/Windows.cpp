@@ -3,12 +3,16 @@
 #include "core/os/Os.h"
 #include "core/os/Workstation.h"
 
+#include <QFile>
 #include <QProcess>
 #include <QScopeGuard>
 #include <QVariant>
 
+#include <array>
+
 #include <qt_windows.h>
 
+#include <lmcons.h>
 #include <process.h>
 #include <shellapi.h>
 #include <winternl.h>
@@ -66,7 +70,15 @@ QString readCommandLine(HANDLE process)
 
 Family family() { return Family::Windows; }
 
-QString userName() { return qEnvironmentVariable("USERNAME", QStringLiteral("operator")); }
+QString userName()
+{
+    std::array<wchar_t, UNLEN + 1> name{};
+    DWORD size = name.size();
+    return GetUserNameW(name.data(), &size) != 0 ? QString::fromWCharArray(name.data())
+                                                 : QStringLiteral("operator");
+}
+
+QFileDevice::Permissions usualFilePermissions() { return QFile::ReadOwner | QFile::WriteOwner; }
 
 std::chrono::nanoseconds steadyNow() { return std::chrono::steady_clock::now().time_since_epoch(); }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/package/Gpgv.h"
 
+#include "core/base/NewFile.h"
 #include "core/base/PlainFile.h"
 #include "core/package/Inspect.h"
 
@@ -93,13 +94,13 @@ Result<void> Gpgv::start(const QByteArray& keys, const QString& signaturePath)
         return fail(ErrorKind::Storage, QStringLiteral("cannot-write"),
                     Text::tr("Cannot create a temporary folder: %1").arg(m_folder.errorString()));
     }
-    auto copied =
-        readPlainFile(signaturePath, kSignatureBytesMax, "package-unreadable")
-            .and_then([this](const QByteArray& bytes) {
-                return savePlainFile(m_folder.filePath(QStringLiteral("signature")), bytes);
-            })
-            .and_then(
-                [&] { return savePlainFile(m_folder.filePath(QStringLiteral("keys.gpg")), keys); });
+    auto copied = readPlainFile(signaturePath, kSignatureBytesMax, "package-unreadable")
+                      .and_then([this](const QByteArray& bytes) {
+                          return saveFile(m_folder.filePath(QStringLiteral("signature")), bytes);
+                      })
+                      .and_then([&] {
+                          return saveFile(m_folder.filePath(QStringLiteral("keys.gpg")), keys);
+                      });
     if (!copied) {
         return copied;
     }

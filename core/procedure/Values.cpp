@@ -7,8 +7,19 @@
 
 namespace quorate::procedure {
 
+QString secretPlaceholder(qsizetype number) { return u"[secret-%1]"_s.arg(number); }
+
+bool isSecretPlaceholder(const QString& text)
+{
+    static const QRegularExpression form(uR"(\A\[secret-\d+\]\z)"_s);
+    return form.match(text).hasMatch();
+}
+
 Text valueProblem(const ValueSpec& spec, const QString& text)
 {
+    if (isSecretPlaceholder(text)) {
+        return {}; // the secret itself has passed
+    }
     if (text.size() > kCapturedMax) {
         return Text::tr("\"%1\" must have at most %2 characters")
             .arg(spec.title, QString::number(kCapturedMax));

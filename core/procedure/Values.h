@@ -16,6 +16,10 @@ struct ValueSpec {
 
 inline constexpr int kCapturedMax = 4000; ///< characters; docs/limits.md
 
+/// What stands for a captured secret in the journal, and so in all that is made from it.
+[[nodiscard]] QString secretPlaceholder(qsizetype number);
+[[nodiscard]] bool isSecretPlaceholder(const QString& text);
+
 /// A sentence that says why `text` is not acceptable; empty if it is.
 [[nodiscard]] Text valueProblem(const ValueSpec& spec, const QString& text);
 /// False for an empty text, "no" and "false".

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/product/BackupRecord.h"
 
+#include "core/base/NewFile.h"
 #include "core/base/PlainFile.h"
 
 #include <QDateTime>
@@ -34,7 +35,7 @@ Result<void> saveRecord(const Backup& backup)
         record[u"testPassed"] = backup.lastTest->hasPassed;
         record[u"testResult"] = backup.lastTest->result;
     }
-    return savePlainFile(recordPath(backup), QJsonDocument(record).toJson());
+    return saveFile(recordPath(backup), QJsonDocument(record).toJson());
 }
 
 Backup withRecord(Backup backup)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/ChangeRequest.h"
 
-#include "core/base/PlainFile.h"
+#include "core/base/NewFile.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/plan/NoReturn.h"
@@ -216,7 +216,8 @@ Result<void> saveChangeRequest(const QString& path, const Plan& plan, TimePoint 
 {
     const QString format = QFileInfo(path).suffix().toLower();
     if (format == u"html" || format == u"htm") {
-        return savePlainFile(path, doc::toHtml(changeRequest(plan, now, notices)).toUtf8());
+        return saveFile(path, doc::toHtml(changeRequest(plan, now, notices)).toUtf8(),
+                        Readers::Usual);
     }
     if (format != u"pdf") {
         return fail(ErrorKind::Validation, u"unknown-format"_s,
@@ -224,7 +225,7 @@ Result<void> saveChangeRequest(const QString& path, const Plan& plan, TimePoint 
                     Text::tr("Use a name that ends in .pdf or .html"));
     }
     return doc::toPdf(changeRequest(plan, now, notices)).and_then([&path](const QByteArray& bytes) {
-        return savePlainFile(path, bytes);
+        return saveFile(path, bytes, Readers::Usual);
     });
 }
 

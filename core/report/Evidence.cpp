@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/Evidence.h"
 
-#include "core/base/PlainFile.h"
+#include "core/base/NewFile.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/report/EvidenceFiles.h"
 #include "core/report/LinkedRuns.h"
@@ -23,10 +23,14 @@ constexpr Millis kActivityMargin = std::chrono::minutes(10);
 std::vector<ActivityLine> duringRun(const EvidenceInput& input, const run::RunView& view)
 {
     std::vector<ActivityLine> out;
-    const TimePoint from = view.startedAt.value_or(input.madeAt) - kActivityMargin;
-    const TimePoint until = view.endedAt.value_or(input.madeAt) + kActivityMargin;
+    TimePoint from = view.startedAt.value_or(input.madeAt);
+    TimePoint until = view.endedAt.value_or(input.madeAt);
+    for (const run::JournalRecord& record : input.journal) { // the clock may have been set back
+        from = std::min(from, record.at);
+        until = std::max(until, record.at);
+    }
     for (const ActivityLine& entry : input.activity) {
-        if (entry.at >= from && entry.at <= until) {
+        if (entry.at >= from - kActivityMargin && entry.at <= until + kActivityMargin) {
             out.push_back(entry);
         }
     }
@@ -116,7 +120,8 @@ Result<void> writeEvidence(const QString& path, const EvidenceInput& input)
     }
     entries->insert(entries->end(), files.begin(), files.end());
     const Result<QByteArray> packed = packZip(*entries, run->view.endedAt.value_or(input.madeAt));
-    return packed ? savePlainFile(path, *packed, "evidence-not-written") : fail(packed.error());
+    return packed ? saveFile(path, *packed, Readers::Owner, "evidence-not-written")
+                  : fail(packed.error());
 }
 
 } // namespace quorate::report

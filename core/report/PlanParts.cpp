@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/PlanParts.h"
 
+#include "core/base/HiddenSecrets.h"
 #include "core/system/Library.h"
-#include "core/system/check/Redaction.h"
 
 #include <QRegularExpression>
 
@@ -11,8 +11,6 @@
 
 namespace quorate::report::detail {
 namespace {
-
-using systems::check::redactedText;
 
 constexpr QLatin1String kRedacted("[redacted]");
 constexpr qsizetype kSecretLengthMin = 6; ///< a shorter value would be found in ordinary words
@@ -25,7 +23,7 @@ QString hashText(const QByteArray& sha256)
 /// The parts of `text` that look like secrets.
 QStringList secretsIn(const QString& text)
 {
-    const QString hidden = redactedText(text);
+    const QString hidden = hiddenSecrets(text);
     if (hidden == text) {
         return {};
     }
@@ -95,14 +93,14 @@ private:
     {
         static const QRegularExpression reference(
             uR"(^\\?["']?(\$[a-zA-Z_{(]|\$\d\b(?!\$)|%s|["']$))"_s);
-        if (QString hidden = redactedText(code);
+        if (QString hidden = hiddenSecrets(code);
             hidden == code || code.contains(u"PRIVATE KEY-----\n")) {
             return hidden;
         }
         QStringList lines = code.split(u'\n');
         for (QString& line : lines) {
             if (const QStringList found = secretsIn(line); found.filter(reference) != found) {
-                line = redactedText(line);
+                line = hiddenSecrets(line);
                 m_known += found;
             }
         }
@@ -155,7 +153,7 @@ QString variableLines(const Variables& variables)
     QStringList lines;
     for (const auto& [name, value] : variables) {
         if (name != kPlannedUpdates) {
-            lines.append(redactedText(name + u'=' + value));
+            lines.append(hiddenSecrets(name + u'=' + value));
         }
     }
     return lines.join(u'\n');

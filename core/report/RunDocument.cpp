@@ -13,6 +13,11 @@
 namespace quorate::report {
 namespace {
 
+QString elapsedText(TimePoint from, TimePoint until)
+{
+    return until < from ? u"Unknown: the clock was set back"_s : toDurationText(until - from);
+}
+
 using detail::timeText;
 
 constexpr std::size_t kIncidentsInSummary = 6; ///< on the first page; the rest follow
@@ -85,9 +90,8 @@ doc::Facts runFacts(const run::RunView& view, const procedure::Plan& plan, TimeP
          {u"Scheduled for"_s, plan.plannedWindow ? timeText(plan.window.earliestStart) : QString()},
          {u"Started"_s, timeText(view.startedAt)},
          {u"Finished"_s, view.endedAt ? timeText(view.endedAt) : u"Not yet"_s},
-         {u"Duration"_s, view.startedAt && view.endedAt
-                             ? toDurationText(*view.endedAt - *view.startedAt)
-                             : QString()},
+         {u"Duration"_s,
+          view.startedAt && view.endedAt ? elapsedText(*view.startedAt, *view.endedAt) : QString()},
          {u"Run"_s, view.id.value},
          {u"Plan hash"_s, u"SHA-256 %1"_s.arg(view.planHash)}}};
     std::ranges::move(detail::sourceFacts(plan), std::back_inserter(facts.items));
@@ -247,7 +251,7 @@ void addSteps(doc::Document& out, const run::RunView& view, TimePoint now)
                                                 : run::displayName(step.state).english(),
                   timeText(step.startedAt),
                   dashIfEmpty(step.startedAt
-                                  ? toDurationText(step.endedAt.value_or(now) - *step.startedAt)
+                                  ? elapsedText(*step.startedAt, step.endedAt.value_or(now))
                                   : QString()),
                   (step.result.isEmpty() ? step.waitingFor : step.result).english()},
                  run::toString(step.state)});

@@ -190,17 +190,20 @@ bool Verifier::isSignerKnown() const
 /// Anyone can put any name in a certificate, so a known name proves nothing.
 void Verifier::judgeSigner()
 {
+    if (isSignerKnown()) {
+        return;
+    }
     const QString name = m_verdict.signer.simplified();
     const bool isNameKnown =
         std::ranges::any_of(m_reader.signers, [&name](const SignerIdentity& known) {
             return known.subject.compare(name, Qt::CaseInsensitive) == 0;
         });
-    if (isNameKnown && !isSignerKnown()) {
-        add(QStringLiteral("signer"), CheckState::NotPossible,
-            Text::tr("%1 is a known signer, but this archive uses a different key and may be "
-                     "forged. Verify the fingerprint with the signer")
-                .arg(name));
-    }
+    add(QStringLiteral("signer"), CheckState::NotPossible,
+        (isNameKnown ? Text::tr("%1 is a known signer, but this archive uses a different key and "
+                                "may be forged. Verify the fingerprint with the signer")
+                     : Text::tr("The key of %1 is not a known or expected one. Ask the signer for "
+                                "the fingerprint, and compare it"))
+            .arg(name));
 }
 
 void Verifier::judgeFile(const char* name)

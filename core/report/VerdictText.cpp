@@ -48,10 +48,7 @@ Text EvidenceVerdict::sentence() const
         return std::ranges::find(checks, state, &EvidenceCheck::state)->text;
     };
     switch (standing()) {
-    case Standing::Intact:
-        return Text::tr(
-                   "Intact: unchanged since %1 signed it. Verify the fingerprint with the signer")
-            .arg(signer);
+    case Standing::Intact: return Text::tr("Intact: unchanged since %1 signed it").arg(signer);
     case Standing::Unproven:
         return Text::tr("Not fully verified: %1").arg(first(CheckState::NotPossible));
     case Standing::Unsigned:

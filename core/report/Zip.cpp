@@ -12,8 +12,6 @@
 namespace quorate::report::detail {
 namespace {
 
-constexpr std::size_t kChunkBytes = 64 * 1024;
-
 using WriterPtr = Owned<archive, archive_write_free>;
 using ReaderPtr = Owned<archive, archive_read_free>;
 using EntryPtr = Owned<archive_entry, archive_entry_free>;
@@ -39,7 +37,7 @@ Text words(archive* from)
 Error tooLarge(const Text& what, qint64 bytesMax)
 {
     return unusable(QStringLiteral("evidence-too-large"),
-                    Text::tr("%1 is larger than %2 bytes").arg(what).arg(bytesMax));
+                    Text::tr("%1 is larger than %2").arg(what, toLimitText(bytesMax)));
 }
 
 Error damaged(archive* from)
@@ -59,27 +57,24 @@ bool isPlainName(const QString& name)
            && !name.contains(QStringLiteral("..")) && std::ranges::all_of(name, isOurs);
 }
 
-Result<QByteArray> contentOf(archive* from, const QString& name, qint64 bytesLeft,
-                             const EvidenceLimits& limits)
+Result<QByteArray> contentOf(archive* from, qint64 size)
 {
-    QByteArray content;
-    QByteArray chunk(kChunkBytes, Qt::Uninitialized);
-    for (;;) {
-        const la_ssize_t got = archive_read_data(from, chunk.data(), kChunkBytes);
+    // One more, to notice an entry that is longer than its header says.
+    QByteArray content(size + 1, Qt::Uninitialized);
+    qint64 filled = 0;
+    while (filled <= size) {
+        const la_ssize_t got =
+            archive_read_data(from, content.data() + filled, std::size_t(size + 1 - filled));
+        if (got < 0) {
+            break;
+        }
         if (got == 0) {
+            content.truncate(filled);
             return content;
         }
-        if (got < 0) {
-            return fail(damaged(from));
-        }
-        content.append(chunk.constData(), qsizetype(got));
-        if (content.size() > limits.fileBytesMax) {
-            return fail(tooLarge(name, limits.fileBytesMax));
-        }
-        if (content.size() > bytesLeft) {
-            return fail(tooLarge(Text::tr("The archive"), limits.totalBytesMax));
-        }
+        filled += got;
     }
+    return fail(damaged(from));
 }
 
 Result<QString> nameOf(archive_entry* entry, const std::vector<ZipEntry>& before)
@@ -180,7 +175,14 @@ Result<std::vector<ZipEntry>> unpackZip(const QByteArray& bytes, const EvidenceL
         if (!name) {
             return fail(std::move(name).error());
         }
-        Result<QByteArray> content = contentOf(reader.get(), *name, bytesLeft, limits);
+        const qint64 size = archive_entry_size(entry);
+        if (size < 0 || size > limits.fileBytesMax) {
+            return fail(tooLarge(*name, limits.fileBytesMax));
+        }
+        if (size > bytesLeft) {
+            return fail(tooLarge(Text::tr("The archive"), limits.totalBytesMax));
+        }
+        Result<QByteArray> content = contentOf(reader.get(), size);
         if (!content) {
             return fail(std::move(content).error());
         }

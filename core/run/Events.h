@@ -6,6 +6,7 @@
 #include "core/quorum/Back.h"
 #include "core/run/RunView.h"
 
+#include <set>
 #include <variant>
 
 namespace quorate::run {
@@ -36,6 +37,8 @@ struct Inheritance {
     QJsonObject checkpoint{};           ///< Checkpoint.h
     std::map<StepId, QString> values{}; ///< captured again from the jobs on the hosts
     std::map<StepId, Text> results{};   ///< what has become of each backup
+    std::set<StepId>
+        secrets{}; ///< the values that the output's filter would hide; never journalled
     bool operator==(const Inheritance&) const = default;
 };
 

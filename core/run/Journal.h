@@ -41,6 +41,9 @@ public:
     [[nodiscard]] virtual Result<void> append(const RunId& run,
                                               const std::vector<JournalRecord>& records) = 0;
     [[nodiscard]] virtual Result<std::vector<JournalRecord>> read(const RunId& run) = 0;
+    /// The captured values that are secrets. They are kept beside the records, which get exported.
+    [[nodiscard]] virtual Result<void> keepSecrets(const RunId& run, const QStringList& all) = 0;
+    [[nodiscard]] virtual Result<QStringList> secrets(const RunId& run) = 0;
 };
 
 } // namespace quorate::run

@@ -84,6 +84,7 @@ quorate_library(NAME service
     change/MemberChanges.cpp
     change/Obstacle.cpp
     change/ProductChanges.cpp
+    change/Renaming.cpp
     change/ReplicationChanges.cpp
     change/ServiceChanges.cpp
     change/StepEntries.cpp
@@ -102,6 +103,7 @@ quorate_library(NAME service
     cluster/HostReport.cpp
     cluster/HostSurvey.cpp
     cluster/InputLogs.cpp
+    cluster/Instances.cpp
     cluster/KeptPassword.cpp
     cluster/KnownClusters.cpp
     cluster/MergedChecks.cpp

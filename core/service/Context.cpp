@@ -4,6 +4,7 @@
 #include "core/base/Log.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/service/cluster/Account.h"
+#include "core/service/cluster/Instances.h"
 #include "core/service/cluster/Systems.h"
 
 #include <algorithm>
@@ -66,19 +67,14 @@ void usePlatforms(Context& context, QObject* root)
         if (!request.findSecret) {
             request.findSecret = secretFinder(context, request.file);
         }
-        const auto keyOf = [file = request.file](const ClusterFileNode& host) {
-            return QStringLiteral("system/%1/found/%2/%3")
-                .arg(clusterKindOf(file.system.id, file.settings), addressText(host.address),
-                     file.sshConfig);
-        };
         request.findingsFresh = context.findingsFresh.value_or(request.findingsFresh);
-        request.loadFindings = [&context, keyOf](const ClusterFileNode& host) {
-            return context.store.setting(keyOf(host), {}).value_or(QString()).toUtf8();
+        request.loadFindings = [&context, file = request.file](const ClusterFileNode& host) {
+            return storedFindings(context.store, file, host);
         };
-        request.storeFindings = [&context, keyOf](const ClusterFileNode& host,
-                                                  const QByteArray& findings) {
+        request.storeFindings = [&context, file = request.file](const ClusterFileNode& host,
+                                                                const QByteArray& findings) {
             if (const auto stored =
-                    context.store.setSetting(keyOf(host), QString::fromUtf8(findings));
+                    context.store.setSetting(findingsKey(file, host), QString::fromUtf8(findings));
                 !stored) {
                 log::failure(stored.error());
             }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/SupportBundle.h"
 
+#include "core/base/NewFile.h"
 #include "core/base/PlainFile.h"
 #include "core/log/LogFile.h"
 #include "core/log/Redact.h"
@@ -101,6 +102,14 @@ QJsonObject bundledAlertSettings(store::Store& store)
             {QStringLiteral("webhook"), addressWithoutPath(read("webhook"))}};
 }
 
+/// Any argument of a command may be a password, and only a command has several words.
+QString bundledSetting(const QString& name, const QString& value)
+{
+    const QStringList words = value.simplified().split(u' ');
+    const QString shown = words.first().contains(u'=') ? u"…"_s : words.first() + u" …"_s;
+    return log::redacted(name + u'=' + (words.size() > 1 ? shown : value));
+}
+
 QJsonObject bundledCluster(const store::ClusterProfile& profile)
 {
     const ClusterFile& file = profile.file;
@@ -109,11 +118,11 @@ QJsonObject bundledCluster(const store::ClusterProfile& profile)
     for (const ClusterFileNode& node : file.nodes) {
         nodes[node.id.value] = addressWithoutPath(node.address.toString());
         for (const auto& [name, value] : node.settings) {
-            settings.append(QString(node.id.value + u':' + log::redacted(name + u'=' + value)));
+            settings.append(QString(node.id.value + u':' + bundledSetting(name, value)));
         }
     }
     for (const auto& [name, value] : file.settings) {
-        settings.append(log::redacted(name + u'=' + value));
+        settings.append(bundledSetting(name, value));
     }
     return {{QStringLiteral("id"), profile.id.value},
             {QStringLiteral("name"), file.name},
@@ -209,7 +218,7 @@ Result<QStringList> writeSupportBundle(const QString& home, const QString& path,
                     {QStringLiteral("settings.json"), QJsonDocument(settings).toJson()}});
     const auto saved =
         report::detail::packZip(entries, clock.now()).and_then([&path](const QByteArray& bytes) {
-            return savePlainFile(path, bytes);
+            return saveFile(path, bytes);
         });
     if (!saved) {
         return fail(saved.error());

@@ -2,17 +2,14 @@
 #include "core/ssh/Transfer.h"
 
 #include "core/base/Async.h"
-#include "core/base/MoveIntoPlace.h"
+#include "core/base/NewFile.h"
 #include "core/base/PlainFile.h"
 #include "core/base/ShellQuote.h"
-#include "core/os/Os.h"
 #include "core/ssh/Config.h"
 #include "core/ssh/Diagnosis.h"
 #include "core/ssh/JumpHosts.h"
 
-#include <QCryptographicHash>
 #include <QRegularExpression>
-#include <QTemporaryFile>
 
 namespace quorate::ssh {
 namespace {
@@ -122,8 +119,7 @@ class Download final : public Task<QString> {
 public:
     Download(const Transfer& transfer, const QString& path)
         : Task(transfer)
-        , m_path(path)
-        , m_file(path + QLatin1String(".part"))
+        , m_file(path)
     {
         connect(&client(), &Client::received, this, &Download::receive);
         connect(&client(), &Client::ended, this, [this](int status, const Error& error) {
@@ -132,13 +128,6 @@ public:
     }
 
 private:
-    [[nodiscard]] Error unwritable() const
-    {
-        return makeError(ErrorKind::Storage, QStringLiteral("cannot-write"),
-                         Text::tr("Cannot write %1: %2").arg(m_path, m_file.errorString()),
-                         Text::tr("Check the folder and the free space on this computer"));
-    }
-
     void receive(QByteArray bytes)
     {
         static const QRegularExpression head(QStringLiteral("^file\\s(\\d+)\\s([0-9a-f]{64})\\n"));
@@ -154,36 +143,26 @@ private:
             m_sha256 = match.captured(2);
             bytes = std::exchange(m_text, {}).mid(match.capturedEnd());
         }
-        m_hash.addData(bytes);
-        if ((!m_file.isOpen() && !m_file.open()) || m_file.write(bytes) != bytes.size()) {
-            finish(fail(unwritable()));
-        } else if (m_file.pos() > m_size) {
+        if (const auto written = m_file.append(bytes); !written) {
+            finish(fail(written.error()));
+        } else if (m_file.size() > m_size) {
             finish(keep());
         }
     }
 
     [[nodiscard]] Result<QString> keep()
     {
-        if (m_sha256 != QString::fromLatin1(m_hash.result().toHex())) {
+        if (m_sha256 != QString::fromLatin1(m_file.sha256().toHex())) {
             const Text why = m_sha256.isEmpty() ? lastLines(QString::fromUtf8(m_text))
                                                 : Text::tr("the SHA-256 checksum does not match");
             return fail(ErrorKind::Server, QStringLiteral("download-failed"),
                         Text::tr("The download failed: %1").arg(why),
                         Text::tr("Check the file on the host, then try again"));
         }
-        if (const auto may = mayWrite(m_path); !may) {
-            return fail(may.error());
-        }
-        if (!m_file.flush() || !os::syncFile(m_file.handle()) || !moveIntoPlace(m_file, m_path)) {
-            return fail(unwritable());
-        }
-        m_file.setAutoRemove(false);
-        return m_sha256;
+        return m_file.commit().map([this] { return m_sha256; });
     }
 
-    QString m_path;
-    QTemporaryFile m_file;
-    QCryptographicHash m_hash{QCryptographicHash::Sha256};
+    DownloadedFile m_file;
     QByteArray m_text;
     QString m_sha256;
     qint64 m_size = 0;

@@ -3,6 +3,7 @@
 
 #include "core/base/HostOutput.h"
 #include "core/base/Log.h"
+#include "core/store/DeletionClock.h"
 #include "core/store/Sql.h"
 
 #include <QCryptographicHash>
@@ -119,12 +120,25 @@ Result<void> Activity::addActivity(const QString& actor, const std::optional<Clu
 
 Result<std::vector<ActivityEntry>> Activity::activity(int countMax)
 {
+    return entries(QStringLiteral("ORDER BY sequence DESC LIMIT ?"), {countMax});
+}
+
+Result<std::vector<ActivityEntry>> Activity::activityOf(const ClusterId& cluster, TimePoint since)
+{
+    return entries(QStringLiteral("WHERE cluster = ? AND at >= ? ORDER BY sequence DESC"),
+                   {cluster.value, detail::toNumber(since)});
+}
+
+Result<std::vector<ActivityEntry>> Activity::entries(const QString& clauses,
+                                                     const QVariantList& values)
+{
     QSqlDatabase connection = m_file.database();
     auto query = m_file.statements().execute( // polled every second, even by an idle window
         connection,
-        QStringLiteral("SELECT sequence, at, actor, cluster, kind, text, hash, text_source FROM "
-                       "activity ORDER BY sequence DESC LIMIT ?"),
-        {countMax});
+        QLatin1String("SELECT sequence, at, actor, cluster, kind, text, hash, text_source FROM "
+                      "activity ")
+            + clauses,
+        values);
     if (!query) {
         return fail(std::move(query).error());
     }
@@ -165,6 +179,10 @@ Result<void> Activity::verifyActivity()
 
 Result<void> Activity::addHistory(const ClusterId& cluster, const HistoryPoint& point)
 {
+    const auto settled = deletionTime(m_file, point.at);
+    if (!settled) {
+        return fail(settled.error());
+    }
     QSqlDatabase connection = m_file.database();
     return detail::inTransaction(connection, [&]() -> Result<void> {
         auto written = m_file.write(
@@ -175,7 +193,7 @@ Result<void> Activity::addHistory(const ClusterId& cluster, const HistoryPoint& 
             return written;
         }
         return m_file.write(QStringLiteral("DELETE FROM history WHERE cluster = ? AND at < ?"),
-                            {cluster.value, detail::toNumber(point.at - kHistoryMax)});
+                            {cluster.value, detail::toNumber(*settled - kHistoryMax)});
     });
 }
 

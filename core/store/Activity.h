@@ -51,6 +51,9 @@ public:
                                            const QString& kind, const Text& text,
                                            const std::optional<StepMark>& step = {});
     [[nodiscard]] Result<std::vector<ActivityEntry>> activity(int countMax); ///< newest first
+    /// All of a cluster's entries from a time on, newest first.
+    [[nodiscard]] Result<std::vector<ActivityEntry>> activityOf(const ClusterId& cluster,
+                                                                TimePoint since);
     [[nodiscard]] Result<void> verifyActivity();
 
     [[nodiscard]] Result<void> addHistory(const ClusterId& cluster,
@@ -62,6 +65,9 @@ public:
                                                             TimePoint since);
 
 private:
+    [[nodiscard]] Result<std::vector<ActivityEntry>> entries(const QString& clauses,
+                                                             const QVariantList& values);
+
     Database& m_file;
 };
 

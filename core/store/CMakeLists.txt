@@ -3,6 +3,7 @@ quorate_library(NAME store
   SOURCES
     Activity.cpp
     Database.cpp
+    DeletionClock.cpp
     Incidents.cpp
     Migrations.cpp
     OpenActs.cpp

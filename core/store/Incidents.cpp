@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/store/Incidents.h"
 
+#include "core/store/DeletionClock.h"
 #include "core/store/Sql.h"
 
 namespace quorate::store {
@@ -13,6 +14,10 @@ constexpr Millis kIncidentsMax = std::chrono::hours(24 * 366);
 
 Result<void> Incidents::addIncident(const Incident& incident)
 {
+    const auto settled = deletionTime(m_file, incident.at);
+    if (!settled) {
+        return fail(settled.error());
+    }
     QSqlDatabase connection = m_file.database();
     return detail::inTransaction(connection, [&]() -> Result<void> {
         auto written = m_file.write(
@@ -24,7 +29,7 @@ Result<void> Incidents::addIncident(const Incident& incident)
              incident.from, incident.to, incident.seenBy.english(), incident.plannedBy.english(),
              detail::sourceOf(incident.seenBy), detail::sourceOf(incident.plannedBy)});
         return written ? m_file.write(QStringLiteral("DELETE FROM incidents WHERE at < ?"),
-                                      {detail::toNumber(incident.at - kIncidentsMax)})
+                                      {detail::toNumber(*settled - kIncidentsMax)})
                        : written;
     });
 }

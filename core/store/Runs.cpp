@@ -3,10 +3,13 @@
 
 #include "core/store/Sql.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 
 namespace quorate::store {
 namespace {
+
+constexpr QLatin1String kRunSecretsKey("run-secrets/");
 
 const QString& runColumns()
 {
@@ -239,6 +242,19 @@ Result<std::vector<run::JournalRecord>> Runs::read(const RunId& run)
                         .hash = query->value(5).toByteArray()});
     }
     return list;
+}
+
+Result<void> Runs::keepSecrets(const RunId& run, const QStringList& all)
+{
+    const QByteArray list = QJsonDocument(QJsonArray::fromStringList(all)).toJson();
+    return m_file.setSetting(kRunSecretsKey + run.value, QString::fromUtf8(list));
+}
+
+Result<QStringList> Runs::secrets(const RunId& run)
+{
+    return m_file.setting(kRunSecretsKey + run.value).map([](const QString& list) {
+        return QJsonDocument::fromJson(list.toUtf8()).toVariant().toStringList();
+    });
 }
 
 Result<qint64> Runs::addRunCommand(const RunId& run, const QString& command, const StepId& step,

@@ -54,6 +54,8 @@ public:
     [[nodiscard]] Result<void> append(const RunId& run,
                                       const std::vector<run::JournalRecord>& records) override;
     [[nodiscard]] Result<std::vector<run::JournalRecord>> read(const RunId& run) override;
+    [[nodiscard]] Result<void> keepSecrets(const RunId& run, const QStringList& all) override;
+    [[nodiscard]] Result<QStringList> secrets(const RunId& run) override;
 
     /// Queues a command ("pause", "cancel") for a run driven by another process, which takes them
     /// oldest first. `step` is the step that the sender sees. Returns the command's number.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/system/Folders.h"
 
+#include "core/base/NewFile.h"
 #include "core/base/PlainFile.h"
 #include "core/procedure/yaml/Yaml.h"
 #include "core/system/StandardProcedures.h"
@@ -233,10 +234,11 @@ Result<QString> createDefinition(const QString& home, const QString& id, const Q
         const QString newName = name.startsWith(oldId + u'-') ? id + name.mid(oldId.size()) : name;
         const QString target = folder + u'/' + newName;
         QDir().mkpath(QFileInfo(target).path()); // if this fails, so does the file
-        const auto copied = readPlainFile(source + u'/' + name, kYamlBytesMax)
-                                .and_then([&](const QByteArray& text) {
-                                    return savePlainFile(target, withId(text, oldId, id));
-                                });
+        const auto copied =
+            readPlainFile(source + u'/' + name, kYamlBytesMax)
+                .and_then([&](const QByteArray& text) {
+                    return saveFile(target, withId(text, oldId, id), Readers::Usual);
+                });
         if (!copied) {
             return fail(copied.error());
         }

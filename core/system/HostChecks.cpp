@@ -146,21 +146,23 @@ std::vector<HostCheck> standardNotes()
                          Text::tr("Stop that timer on every host for the maintenance"))};
 }
 
-/// A rollback starts the former program on the former configuration, so each check that tries the
-/// program sees those files. It gets an ID of its own, because a rollback repairs the present ones.
+/// Each check that tries the program sees the files as the rollback will leave them. It gets an ID
+/// of its own, because a rollback repairs the present ones. Together they judge the later edits.
 void useSecuredConfiguration(DueChecks& due)
 {
-    int number = 0;
+    QStringList trials;
     for (HostCheck& check : due.checks) {
         if (check.run.text.contains(word("with_next_program"))) {
-            const QString name = QStringLiteral("q_trial_%1").arg(++number);
+            const QString name = QStringLiteral("q_trial_%1").arg(trials.size() + 1);
             due.variables[name] = check.run.text;
-            check.run.text = Library::standard().linked(
-                QStringLiteral(R"(with_secured_configuration sh -ec "$%1")").arg(name));
+            trials.append(QStringLiteral(R"(sh -ec "$%1")").arg(name));
+            check.run.text =
+                Library::standard().linked(word("with_secured_configuration ") + trials.back());
             check.id.prepend(word("restored-"));
             check.cure = Text::tr("Correct the secured copy, or copy the present file over it");
         }
     }
+    due.variables[word("q_trials")] = trials.join(word(" && "));
 }
 
 std::vector<HostCheck> standardChecks(const Definition& definition, const ComingActions& actions,
@@ -278,14 +280,17 @@ DueChecks dueChecks(const Definition& definition, const procedure::InspectionReq
                                 && !isCheckRemoved(definition, word("certificates"));
     }
     std::erase_if(due.checks, [&](const HostCheck& one) {
-        return (!request.only.isEmpty() && !request.only.split(u' ').contains(one.id))
-               || std::ranges::none_of(
-                   isBefore ? one.before : one.after,
-                   [&](const QString& occasion) { return occasions.contains(occasion); });
+        return std::ranges::none_of(isBefore ? one.before : one.after,
+                                    [&](const QString& each) { return occasions.contains(each); });
     });
     if (isBefore && occasions.contains(word("roll-back"))) {
-        useSecuredConfiguration(due);
+        useSecuredConfiguration(due); // a check that is asked alone needs the trials too
     }
+    std::erase_if(due.checks,
+                  [only = request.only.split(u' ', Qt::SkipEmptyParts)](const HostCheck& one) {
+                      return !only.isEmpty() && !only.contains(one.id)
+                             && !only.contains(one.id.section(word("restored-"), 1));
+                  });
     return due;
 }
 

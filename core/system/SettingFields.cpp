@@ -44,4 +44,12 @@ Variables majorityDefaults(const Definition& definition, int hosts)
     return defaults;
 }
 
+Definition forHostsOf(Definition definition, const ClusterFile& file)
+{
+    for (const auto& [id, value] : majorityDefaults(definition, int(file.nodes.size()))) {
+        std::ranges::find(definition.settings, id, &Setting::id)->defaultValue = value;
+    }
+    return definition;
+}
+
 } // namespace quorate::systems

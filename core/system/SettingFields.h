@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/domain/ClusterFile.h"
 #include "core/system/Definition.h"
 
 namespace quorate::systems {
@@ -15,5 +16,7 @@ namespace quorate::systems {
 
 /// The majority of `hosts`, for each setting that counts nodes of any role and has no default.
 [[nodiscard]] Variables majorityDefaults(const Definition& definition, int hosts);
+/// With those as its defaults. They are never stored, so that they follow the hosts.
+[[nodiscard]] Definition forHostsOf(Definition definition, const ClusterFile& file);
 
 } // namespace quorate::systems

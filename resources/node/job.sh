@@ -37,6 +37,8 @@ perform() {
     q_result=package
     return
   fi
+  # Two instances of a system keep their backups in one folder.
+  case ${backup-} in "$QUORATE_DIR"/backups/*) echo "${unit-}" >"${backup%/*}/.${backup##*/}.unit" ;; esac
   sh -e "$q_job/run.sh"
   q_result=$?
   [ "$q_result" = 0 ] || return

@@ -357,9 +357,13 @@ q_receive() { # FOLDER NAME BYTES SHA256
   mv "$q_part" "./$2"
 }
 
-q_seal() { # LISTING RECORD CHECK VERIFY KEEP-DAYS; in the package's folder
+# LISTING RECORD CHECK VERIFY KEEP-DAYS CONSOLE-TIME, in the package's folder.
+# Old packages and jobs are deleted only if this host and the console agree on the day.
+q_seal() {
   rm -f .staged
   q_put .sha256sums "$1" && sh -ec "$3" </dev/null && sh -ec "$4" </dev/null && q_put .staged "$2" || return
+  q_apart=$(($(date +%s) - $6))
+  [ "${q_apart#-}" -lt 86400 ] || return 0
   for q_dir in packages jobs; do
     find "$QUORATE_DIR/$q_dir" -mindepth 1 -maxdepth 1 -type d -mtime +"$5" -exec rm -rf {} + 2>/dev/null
   done

@@ -58,6 +58,7 @@ mount_read_field() {
   { while read -r q_key q_value; do [ "$q_key" != mnt_id: ] || q_mount=$q_value; done </proc/self/fdinfo/5; } \
     2>/dev/null 5<"$1" || true
   read_once q_observed read_observed findmnt -rnvo "ID,$2" || q_observed=''
+  # shellcheck disable=SC2034 # for note_value
   q_value='' q_prefix="$q_mount "
   each_line "$q_observed" note_value
   [ -n "$q_value" ] || q_value=$(findmnt -rnvo "ID,$2" -T "$1" | sed -n '$s/^[0-9]* //p')
@@ -94,3 +95,17 @@ certificates_valid() {
     esac
   done
 }
+
+# SECONDS since the service loaded the paths that it reads. A reload would apply what was edited in that time.
+need_loaded() (
+  [ "$1" -ge 0 ] 2>/dev/null || fail_unknown "It is not known when the configuration was loaded."
+  rounding_seconds=2
+  loaded=$(($(observe date +%s) - $1 + rounding_seconds))
+  files=$(while read -r path; do
+    # A file that was moved or linked there keeps its modification time.
+    [ ! -e "$path" ] || for links in -L -P; do
+      observe_list find "$links" "$path" -maxdepth 1 ! -type d -newerct "@$loaded"
+    done
+  done | sort -u | paste -sd ' ')
+  [ -z "$files" ] || die "A reload would also apply the edits of these files: $files"
+)

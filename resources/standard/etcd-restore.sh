@@ -255,6 +255,7 @@ etcd_restore_unpack() {
     log_work=$(etcd_restore_beside "$log_dir" restoring)
     rm -rf "$log_work" && mkdir -p "$log_work" && mv -T "$work/new/wal" "$log_work/new" || exit
   fi
+  printf '%s\n' "${package%/*}" >"$QUORATE_DIR/restore-$unit.source"
   printf '%s\n' "$member_dir" ${log_dir:+"$log_dir"} >"$QUORATE_DIR/restore-$unit"
   while read -r folder; do
     chown -hR "$owner:$(id -g "$owner")" "$(etcd_restore_beside "$folder" restoring)/new"
@@ -359,5 +360,9 @@ etcd_restore_start() {
     *) systemctl -q is-active -- "$unit" || echo "etcd stays stopped: it was not running, or has no data." ;;
   esac
   etcd_restore_each etcd_restore_tidy
-  grep -ls ' [^ ]*\.backup$' "$QUORATE_DIR"/packages/*/.staged | while read -r record; do rm -rf "${record%/*}"; done
+  # Any other staged snapshot may belong to another instance on this host.
+  [ -e "$QUORATE_DIR/restore-$unit.source" ] || return 0
+  read -r staged <"$QUORATE_DIR/restore-$unit.source"
+  [ ! -e "$staged/.staged" ] || rm -rf "$staged"
+  rm "$QUORATE_DIR/restore-$unit.source"
 }

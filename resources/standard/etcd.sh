@@ -387,4 +387,4 @@ etcd_facts() {
 }
 
 # Prints nothing if no member runs.
-etcd_find() { etcd_read_pid && process_examine "$q_etcd" etcd_facts || true; }
+etcd_find() { ! etcd_read_pid || process_examine "$q_etcd" etcd_facts || true; }

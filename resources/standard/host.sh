@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What a host runs, and whether that would return after a restart. core/system/HostChecks.cpp lists the checks.
-# shellcheck shell=sh disable=SC2154,SC2016 # settings are variables
+# shellcheck shell=sh disable=SC2154,SC2016,SC2030,SC2031 # settings and readings are variables
 
 has_systemd() { [ -d /run/systemd/system ]; }
 is_occasion() { case " ${occasions-} " in *" $1 "*) ;; *) return 1 ;; esac }
@@ -250,6 +250,7 @@ service_folders() {
   processes_max=50
   [ -n "${unit-}" ] && service_lookup ControlGroup && [ -n "$q_property" ] || return 0
   set --
+  # shellcheck disable=SC2013 # these paths have no spaces
   for file in $(grep -lsF ":$q_property" /proc/[0-9]*/cgroup | sort -t / -k 3,3n); do
     [ $# -ge "$processes_max" ] || set -- "$@" "${file%/*}/fd"
   done

@@ -14,11 +14,14 @@ keep_record() { cleanup_task "$1" ''; }
 # FOLDER… Fails with the reason unless there is room for their contents a second time.
 need_room_to_keep() (
   reserve_bytes=500000000
-  # du also fails if a file disappears while it counts.
-  kibibytes=$({ du -skx -- "$@" 2>/dev/null || true; } | awk '{ sum += $1 } END { if (NR) printf "%.0f", sum }')
-  [ -n "$kibibytes" ] || fail_unknown "The size of $1 cannot be read."
   for folder; do
-    need_space "${folder%/*}/" $((kibibytes * 1024 + reserve_bytes))
+    # The copies that land on one file system add up. du also fails if a file disappears while it counts.
+    device=$(stat -c %d "${folder%/*}/") || fail_unknown "The size of $folder cannot be read."
+    kibibytes=$(for other; do
+      [ "$(stat -c %d "${other%/*}/")" != "$device" ] || du -skx -- "$other" 2>/dev/null || true
+    done | awk '{ sum += $1 } END { if (NR) printf "%.0f", sum }')
+    [ -n "$kibibytes" ] || [ ! -e "$folder" ] || fail_unknown "The size of $folder cannot be read."
+    need_space "${folder%/*}/" $((${kibibytes:-0} * 1024 + reserve_bytes))
   done
 )
 
@@ -63,3 +66,6 @@ need_mounted() (
     at=${at%/*}
   done
 )
+
+# ID. Succeeds in an action if the operator has accepted or overridden what that check found.
+was_accepted() { case " ${accepted_checks-} " in *" $1 "*) ;; *) false ;; esac }

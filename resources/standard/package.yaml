@@ -23,9 +23,9 @@ preflight:
   way-back:
     title: The installed version can be secured for a rollback
     run: secured_forecast
-    cure: You can still upgrade. To be able to roll back, correct this first.
+    cure: Correct this first, unless you can do without a rollback.
     before: [secure-version]
-    severity: info
+    severity: warning
   held-packages:
     title: Held packages that the upgrade replaces
     run: check_holds
@@ -44,13 +44,11 @@ preflight:
     cure: Correct this and roll back again, or restore a backup.
     before: [roll-back]
   reverted-files:
-    title: The configuration has not changed since the upgrade began
-    run: |
-      files=$(configuration_to_revert "$(secured_folder "$target_version")" | paste -sd ' ')
-      [ -z "$files" ] || die "The rollback reverts these files: $files"
+    title: The former version accepts the edits made since the upgrade began
+    run: secured_check_edits
     cure: Copies are kept on the node. Apply any change that you still need afterwards.
     before: [roll-back]
-    severity: info
+    severity: warning
 
 actions:
   secure-version:

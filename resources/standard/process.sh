@@ -194,6 +194,7 @@ process_runs() {
 
 # NAME UNIT-ID. Adds the line "RANK START ID" to $found for each process that runs this program.
 process_add_candidates() {
+  # shellcheck disable=SC2013 # these paths have no spaces
   for pid in $(grep -lsF -e "$1" /proc/[0-9]*/cmdline /proc/[0-9]*/comm); do
     pid=${pid#/proc/}
     pid=${pid%/*}
@@ -203,7 +204,7 @@ process_add_candidates() {
     process_read_service "$pid"
     process_read_container "$pid"
     [ -z "$2" ] || [ "$q_service.service" = "$2" ] || [ -n "$q_container" ] || continue
-    process_read_rank "$pid" && read -r status <"/proc/$pid/stat" || continue
+    { process_read_rank "$pid" && read -r status <"/proc/$pid/stat"; } || continue
     # shellcheck disable=SC2086 # numbers
     process_add_candidate "$pid" ${status##*) }
   done

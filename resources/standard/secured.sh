@@ -5,6 +5,7 @@
 #   places         the files, folders and patterns of its configuration
 #   configuration  a copy of them
 #   added          the packages that the upgrade brings
+#   accepted       the operator's later edits with which this version has passed its trial
 #   reverted       exists once a rollback has put the configuration back
 # shellcheck shell=sh disable=SC2154,SC2046,SC2016,SC2119,SC2120 # settings are variables; names are words
 
@@ -192,7 +193,7 @@ PLACES
 package_secure() (
   kept=$(secured_folder "$source_version")
   secured_keep_findings || true # a full disk does not prevent the upgrade
-  rm -f "$kept/reverted"
+  rm -f "$kept/reverted" "$kept/accepted"
   if secured_is_needed "$kept"; then
     echo "$source_version is already secured in $kept."
     exit
@@ -200,6 +201,8 @@ package_secure() (
   names=$(secured_names)
   # shellcheck disable=SC2086
   reason=$(secured_possible $names 2>&1) || {
+    was_accepted way-back ||
+      die "$source_version cannot be secured. $reason To upgrade without a way back, skip this step."
     echo "Not secured, so this node cannot be rolled back. $reason"
     exit
   }
@@ -258,71 +261,6 @@ secured_extend() (
   sync ../names ../state
 )
 
-# FOLDER. Prints the configuration files that were changed, removed or added since this copy was made.
-configuration_changes() {
-  [ -f "$1/places" ] || return 0
-  {
-    find "$1/configuration" -type f -printf '/%P\n'
-    observe cat "$1/places" | configuration_files | grep '\.d/.*\.\(conf\|cnf\|cfg\)$' || true
-    sed '/\*/!d' "$1/places" | configuration_files
-  } | sort -u |
-    while read -r file; do cmp -s "$1/configuration$file" "$file" 2>/dev/null || printf '%s\n' "$file"; done
-}
-
-# FOLDER. Prints the files that a rollback would revert. After its first attempt, every change is the operator's repair.
-configuration_to_revert() { [ -e "$1/reverted" ] || configuration_changes "$1"; }
-
-# COMMAND… Runs a program that sees the configuration as a rollback to $target_version would leave it.
-with_secured_configuration() (
-  kept=$(secured_folder "$target_version")
-  empty=$kept/empty
-  pairs=$(configuration_to_revert "$kept" | while read -r file; do
-    [ -e "$file" ] || not_verified "$file will be restored, and cannot be tried before that."
-    if [ -f "$kept/configuration$file" ]; then
-      printf '%s\n' "$kept/configuration$file|$file"
-    else
-      : >"$empty" && printf '%s\n' "$empty|$file"
-    fi
-  done) || exit
-  status=0
-  with_files_replaced "$pairs" "$@" || status=$?
-  [ "$status" != 1 ] || [ -z "$pairs" ] || echo "The rollback would restore the configuration from $kept/configuration."
-  exit "$status"
-)
-
-# FOLDER. Makes the present files part of the copy, so that no later restore undoes a repair.
-configuration_adopt() (
-  configuration_changes "$1" | while read -r file; do
-    if [ -f "$file" ]; then
-      (cd / && cp -a --parents --remove-destination -t "$1/configuration" "${file#/}") || exit
-    else
-      rm -f "$1/configuration$file"
-    fi
-    echo "$file was changed after the last attempt, and stays as it is."
-  done
-)
-
-# FOLDER. Brings the secured configuration back. Whatever that replaces or removes is kept beside the folder.
-configuration_restore() (
-  aside=$1.replaced-$(date -u +%Y%m%dT%H%M%SZ)
-  configuration_changes "$1" | while read -r file; do
-    copy=$1/configuration$file name=./${file##*/}
-    # A user who owns a folder on the way must not redirect root with a link.
-    { mkdir -p "${file%/*}" && cd -P "${file%/*}" && [ "$PWD" = "${file%/*}" ]; } ||
-      die "$file cannot be restored, because its folder has moved."
-    if [ -e "$name" ]; then
-      (umask 077 && mkdir -p "$aside$PWD") && cp -a "$name" "$aside$file" && sync "$aside$file" || exit
-      echo "$file has changed since the upgrade began. The changed file is now $aside$file."
-    fi
-    if [ -f "$copy" ]; then
-      cp -aT --remove-destination "$copy" "$name.quorate-new" && sync "$name.quorate-new" &&
-        mv -fT "$name.quorate-new" "$name"
-    else
-      rm "$name"
-    fi || exit
-  done
-)
-
 # The preflight check of a rollback.
 secured_present() (
   kept=$(secured_folder "$target_version")
@@ -367,6 +305,7 @@ secured_install() (
 package_roll_back() (
   kept=$(secured_folder "$target_version")
   secured_present || exit
+  staying=$(configuration_to_keep "$kept") || exit
   # A package must not start the service, which may wait for nodes that are still down.
   # The hold ends with this process at the latest.
   hold=/run/systemd/system/$(service_property Id).d/quorate-rollback.conf
@@ -377,7 +316,7 @@ package_roll_back() (
   systemctl stop -- "$unit" || true
   systemctl reset-failed -- "$unit" 2>/dev/null || true
   package_wait || exit
-  [ ! -e "$kept/reverted" ] || configuration_adopt "$kept" || exit
+  printf '%s\n' "$staying" | configuration_adopt "$kept" || exit
   configuration_restore "$kept" || exit
   status=0
   secured_install "$kept" || status=$?

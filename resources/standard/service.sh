@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Services under systemd. The argument is a unit, by default $unit.
-# shellcheck shell=sh disable=SC2154,SC2119,SC2120 # settings are variables
+# shellcheck shell=sh disable=SC2154,SC2119,SC2120,SC2030,SC2031,SC2034 # settings and readings are variables
 
 service_property() {
   systemctl show -p "$1" --value -- "${2:-$unit}" && return
@@ -279,7 +279,8 @@ service_restart_after() (
   if [ "$(service_property InvocationID)" = "$before" ] || [ "$(service_property ActiveState)" = inactive ]; then
     service_restart
   else
-    service_check
+    # The package has started it, and this waits for the end of that start.
+    service_check && { systemctl start -- "$unit" || service_failure; }
   fi || die "The package is installed, but $unit did not start."
   # No poll can tell two revisions apart.
   tries_left=20

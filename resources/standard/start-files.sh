@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Whether a service could use a file at its next start. The functions need_NAME skip empty names, and end the script
 # unless their condition holds.
-# shellcheck shell=sh disable=SC2015
+# shellcheck shell=sh disable=SC2015,SC2154 # readings are variables
 
 # COMMAND… Runs it as the user $service_user, or else with the words in $unit_start, or else directly.
 as_service() {

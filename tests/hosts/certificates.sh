@@ -15,6 +15,15 @@ fingerprint() { openssl x509 -noout -fingerprint -sha256; }
 attributes() { on_each "$hosts" "find $* ! -type d -printf '%p %y %u %g %m\n' | sort"; } # folders…
 contents() { on_each "$hosts" "find $* -type f -exec sha256sum {} + | sort"; }         # folders…
 
+asks_about_edits() { # file unit
+  on 2 "sleep 4; echo '# later' >>$1"
+  refused warnings-not-accepted cert replace new pki/ca.crt "${cluster[@]}" --yes
+  expect_output "pending-edits.*$1"
+  on 2 "systemctl reload $2"
+  await "the reload" lacks_pending_edits
+}
+lacks_pending_edits() { ctl cert replace new pki/ca.crt "${cluster[@]}" || ! grep -q pending-edits "$output"; }
+
 # In the path of the certificate, # stands for the host's number.
 expect_served() { # port certificate [options of s_client…]
   local host
@@ -56,6 +65,13 @@ case_etcd() {
   issue_for_members server-only m ca serverAuth
   exits 1 ctl cert check server-only "${cluster[@]}" --pair server
   expect_output clientAuth
+
+  note "sudo would log the key"
+  issue_for_members logged m ca "$both"
+  on 3 'echo "Defaults log_input, !compress_io" >/etc/sudoers.d/log'
+  exits 1 replace logged --pair server
+  expect_output 'sudo-input-log has not been accepted'
+  on 3 'rm /etc/sudoers.d/log; ! grep -rq "PRIVATE KEY-----$" /var/log/sudo-io'
 
   note "the CA is in the files, but the running members have not loaded it"
   make_certificate pki/later.{crt,key} later
@@ -210,6 +226,7 @@ case_proxies() {
   connect keepalived --name shop
   before=$(attributes /srv/tls)
   lab load
+  asks_about_edits /etc/haproxy/haproxy.cfg haproxy
   replace new pki/ca.crt
   expect_served 443 new/shop.crt -servername shop.example.com
   expect_served 443 old/blog.crt
@@ -240,6 +257,7 @@ CONFIG
   ctl cert list
   expect_no_match "a file that is served is reported as newer" -qi newer "$output"
   lab load
+  asks_about_edits /etc/nginx/snippets/shop.conf nginx
   replace new pki/ca.crt
   expect_served 443 new/shop.crt -servername shop.example.com
   expect_served 443 old/blog.crt
@@ -272,6 +290,7 @@ case_patroni() {
   connect patroni --name shop
   before=$(attributes "$files") leader=$(lab leader)
   lab load
+  asks_about_edits /etc/patroni/config.yml patroni
   replace new pki/ca.crt
   expect_served 8008 'new/api#.crt'
   expect_served 5432 'new/sql#.crt' -starttls postgres

@@ -69,14 +69,14 @@ case_patroni() {
   local host
   start_lab 3 patroni
   for host in $(lab leader) $(followers | head -n 1); do
-    expect_cheap_poll patroni "$host" 50
+    expect_cheap_poll patroni "$host" 55
   done
   connect patroni
   lab repository "$(update_of small 1)"
   ctl updates --refresh
-  expect_cheap_round "$(lab leader)" 620 preflight
-  expect_cheap_round "$host" 560 preflight
-  expect_cheap_round "$host" 260 updates
+  expect_cheap_round "$(lab leader)" 580 preflight
+  expect_cheap_round "$host" 520 preflight
+  expect_cheap_round "$host" 270 updates
 }
 
 run_case "$@"

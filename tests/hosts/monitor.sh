@@ -100,7 +100,7 @@ case_patroni() {
   await_status 1 'maintenance mode'
   on "$old" "$(status_json | jq -er '.recovery[0].text | capture("Run \"(?<command>.*)\"").command')"
   with_stabilisation ctl recover patroni-start --yes
-  expect_output 'writes that only it has are lost'
+  expect_output 'its data is first copied'
   await_status 0
   within "$resolve_seconds" "the resolution" has_alerted resolved:not-serving
   new=$(lab leader)

@@ -256,6 +256,13 @@ case_other_store() {
   ctl status || true
   expect_output 'quorum of raft is not verified'
   record_host patroni raft 1
+
+  note "a process that only looks like ZooKeeper"
+  ctl cluster edit --setting dcs=zookeeper
+  on 1 'setsid -f sh -c "sleep 600; :" org.apache.zookeeper.server.quorum.QuorumPeerMain >/dev/null 2>&1'
+  lab repository "$(update_of small 1)"
+  plan patroni-patch-os
+  expect_output 'runs a member of zookeeper'
 }
 
 run_case "$@"

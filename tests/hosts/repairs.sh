@@ -35,6 +35,8 @@ case_galera_schema_change() {
   start_lab 3 galera
   connect galera
   lose_power_in_schema_change
+  on 1 'mkdir /srv/aria; mv /var/lib/mysql/aria_log* /srv/aria; chown -R mysql /srv/aria
+    printf "[mysqld]\naria_log_dir_path = /srv/aria\n" >/etc/mysql/conf.d/aria.cnf'
   on 3 ': >/var/lib/mysql/gvwstate.dat; mv /var/lib/mysql /var/lib/mariadb'
   exits 1 ctl recover galera-bootstrap --yes
   expect_stop operation-failed 'data folder /var/lib/mysql does not exist'
@@ -45,6 +47,7 @@ case_galera_schema_change() {
   ctl run retry
   expect_output 'most advanced node is host-2'
   for host in $hosts; do expect_equal "the rows on host-$host" "$(mariadb_on "$host" 'select count(*) from writes')" 500; done
+  on 1 'test -s /srv/aria.before-*/aria_log_control; rm -r /srv/aria.before-*'
   expect_equal "the hosts with a copy" "$(cleanup_tasks)" 'host-1 host-3'
   on 1 'test -s /var/lib/mysql.before-*/lab/big.ibd; rm -r /var/lib/mysql.before-*'
   ctl status
@@ -176,6 +179,19 @@ case_etcd_version_two_data() {
   check 1 'holds v2 data'
 }
 
+case_etcd_version_two_backup() {
+  start_lab 3 etcd
+  connect etcd
+  on_each "$hosts" 'echo ETCD_ENABLE_V2=true >>/etc/default/etcd; systemctl restart etcd'
+  await_healthy
+  ctl backup create host-1 --yes
+  expect_equal "the hosts with a cleanup task" "$(cleanup_tasks)" ""
+  on 1 'curl -fsS -X PUT -d value=seven 10.78.0.11:2379/v2/keys/service/leader'
+  ctl backup create host-1 --yes
+  expect_equal "the hosts with a cleanup task" "$(cleanup_tasks)" host-1
+  on 1 'find /var/lib/quorate/v2-keys -type f -perm 600 | xargs grep seven'
+}
+
 # ---------------------------------------------------------------------------------------------------- Patroni
 
 readonly data=/var/lib/postgresql/pg
@@ -220,6 +236,16 @@ copy_fails() {
   expect_equal "the hosts with former data" "$(cleanup_tasks)" "host-$replica"
 }
 
+# The folder's parent has 400 MB, which is less than a copy needs.
+no_room_for_a_copy() {
+  on "$third" "systemctl stop patroni; cp -a ${data%/*} /var/tmp/home; mount -t tmpfs -o size=400m none ${data%/*}
+    cp -aT /var/tmp/home ${data%/*}; install -o postgres /dev/null $data/original; systemctl start patroni"
+  await_healthy
+  replica=$third refused_untouched 'no room to keep it'
+  ctl member reinitialise "host-$third" --yes --override keep-data
+  on "$third" "test ! -e $data/original"
+}
+
 case_patroni_reinitialise() {
   start_lab 3 patroni
   primary=$(lab leader)
@@ -232,7 +258,40 @@ case_patroni_reinitialise() {
   psql_on "$primary" 'create table kept as select 7'
   ctl member reinitialise "host-$third" --yes
   expect_equal "the copied row" "$(psql_on "$third" 'table kept')" 7
+  await_healthy
+  part no_room_for_a_copy
 }
+
+# The primary commits a row that no replica receives, and is killed.
+case_patroni_former_primary() {
+  local successor
+  start_lab 3 patroni
+  primary=$(lab leader)
+  connect patroni
+  psql_on "$primary" 'create table orders (id int)'
+  on "$primary" 'systemctl kill --kill-who=main -s STOP patroni; sed -i "/replication/d" '"$data/pg_hba.conf"
+  psql_on "$primary" 'select pg_reload_conf()'
+  psql_on "$primary" 'select pg_terminate_backend(pid) from pg_stat_replication'
+  psql_on "$primary" 'insert into orders values (7)'
+  on "$primary" "pkill -KILL -u postgres; systemctl stop patroni; sed -i '1i host replication all all md5' $data/pg_hba.conf"
+  await "a failover" has_other_leader
+  with_stabilisation ctl recover patroni-start --yes
+  successor=$(lab leader)
+  expect_equal "the rows in the cluster" "$(psql_on "$successor" 'select count(*) from orders')" 0
+  expect_equal "the row in the copy" "$(on "$primary" "cd /; echo 'table orders' | runuser -u postgres -- \
+    /usr/lib/postgresql/*/bin/postgres --single -D $data.before-* postgres 2>/dev/null | grep -c 'id = .7'")" 1
+  ctl status || true
+  expect_output "commits that the cluster lacks"
+
+  note "a primary that was stopped in good order needs no copy"
+  primary=$successor
+  on "$primary" 'systemctl stop patroni'
+  await "a failover" has_other_leader
+  with_stabilisation ctl recover patroni-start --yes
+  on "$primary" "! ls -d $data.before-*"
+}
+
+has_other_leader() { [[ $(lab leader) =~ ^[0-9]$ && $(lab leader) != "$primary" ]]; }
 
 installed_packages() { on_each "$hosts" 'dpkg-query --show patroni python3-cdiff'; }
 
@@ -287,6 +346,7 @@ case_haproxy_rollback() {
   ctl upgrade --plan plan.yaml --yes --accept mixed-versions
   on_each "$hosts" 'cd /etc/haproxy; mv 2026.pem 2027.pem; sed -i s/2026/2027/ sites.list
     cd /srv; echo "api new" >sites.map; sed -i s/200/404/ parts/api.cfg; echo "backend added" >parts/added.cfg; systemctl reload haproxy'
+  on_each "$hosts" 'echo "  newest-keyword" >>/srv/parts/added.cfg; echo "# later" | tee -a /etc/haproxy/haproxy.cfg /etc/default/haproxy' # too many to try singly
   exits 2 ctl run rollback
   expect_output 'reverts these files: .*/srv/parts/added.cfg /srv/parts/api.cfg /srv/sites.map'
   expect_output '2 problems must be fixed first'
@@ -296,7 +356,7 @@ case_haproxy_rollback() {
 
   note "the operator corrects one copy and overrides the check, so that the other host fails"
   on 2 "cp /etc/haproxy/sites.list $kept/*/configuration/etc/haproxy"
-  exits 1 ctl run rollback --yes --override restored-configuration
+  exits 1 ctl run rollback --yes --accept reverted-files --override restored-configuration
   expect_stop operation-failed 2026.pem
   on 1 'sed -i s/2026/2027/ /etc/haproxy/sites.list'
   ctl run retry
@@ -304,6 +364,16 @@ case_haproxy_rollback() {
   expect_equal "the versions" "$(status_json | jq -r '[.nodes[].version] | join(" ")')" "$former"
   on_each "$hosts" 'grep 2027 /etc/haproxy/sites.list; [ ! -e /srv/parts/added.cfg ]; curl -fsI localhost:8080 | grep "^site: old"'
   expect_unharmed
+
+  note "of two edits, only the one that the former version rejects is reverted"
+  upgrade_proxy "$(packages haproxy)"
+  ctl upgrade --plan plan.yaml --yes --accept mixed-versions
+  on_each "$hosts" 'echo "api revoked" >/srv/sites.map; echo "newest-keyword" >>/srv/parts/api.cfg'
+  refused warnings-not-accepted run rollback --yes
+  expect_output 'reverts these files: /srv/parts/api.cfg'
+  expect_no_match "an accepted edit is listed" sites.map "$output"
+  ctl run rollback --yes --accept reverted-files
+  on_each "$hosts" 'curl -fsI localhost:8080 | grep "^site: revoked"'
 }
 
 served_type() { lab in openssl s_client -connect 10.78.0.11:443 -servername shop.example -sigalgs "$1" </dev/null 2>/dev/null | openssl x509 -noout -fingerprint; }

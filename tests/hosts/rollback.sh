@@ -23,8 +23,8 @@ reject_new_version() { # host unit file
     printf '[Service]\nExecStartPre=/usr/bin/sha256sum -c /etc/approved\n' >/etc/systemd/system/$2.service.d/approved.conf; systemctl daemon-reload"
 }
 
-fail_upgrade() {
-  exits 1 ctl upgrade --plan plan.yaml --yes
+fail_upgrade() { # options…
+  exits 1 ctl upgrade --plan plan.yaml --yes "$@"
   expect_output 'quoratectl run rollback'
   expect_phase paused
   upgrade=$(run_json | jq -r .id)
@@ -79,8 +79,9 @@ case_etcd() {
   expect_output "host-$second, host-$first"
   expect_phase paused
 
+  refused warnings-not-accepted run rollback --yes
   hold install
-  ctl_start run rollback --yes
+  ctl_start run rollback --yes --accept reverted-files
   await_event install 3
   ctl_kill
   expect_output 'reverts these files: /etc/default/etcd .*attempt.conf'
@@ -128,7 +129,7 @@ case_etcd_down() {
   fail_upgrade
   on "$first" 'echo ETCD_LOGGER=newest >>/etc/default/etcd; systemctl restart --no-block etcd'
   await_status 2
-  ctl run rollback --yes
+  ctl run rollback --yes --accept reverted-files
   expect_rolled_back offline
   expect_no_lost_write
   await "equal revisions and hashes" members_agree
@@ -164,7 +165,7 @@ case_no_return() {
   await "equal revisions and hashes" members_agree
 }
 
-# One host has no room for the copy, which does not prevent the upgrade. The operator supplies the former release there.
+# One host has no room for the copy, which needs consent. The operator supplies the former release there.
 case_tarball() {
   local sums secured=/var/lib/quorate/secured/kv
   bin=/opt/kv/bin unit=kv
@@ -177,7 +178,8 @@ case_tarball() {
   prepare_upgrade etcd "$(release_tarball)"
   expect_output "host-$first.*cannot be rolled back"
   reject_new_version "$second" kv "$bin/etcd"
-  fail_upgrade
+  refused warnings-not-accepted upgrade --plan plan.yaml --yes
+  fail_upgrade --accept way-back
   exits 1 ctl run retry
   refused checks-failed run rollback --yes
   expect_output "$secured/${former%% *}/files"
@@ -206,7 +208,9 @@ case_patroni() {
   refused checks-failed run rollback --yes
   expect_output 'restore the data folder .*-gone'
   on "$third" "sed -i 's|-gone$||' $secured_file"
+  on_each "$hosts" 'echo "log: {level: WARNING}" >>/etc/patroni/config.yml'
   ctl run rollback --yes
+  on_each "$hosts" 'grep WARNING /etc/patroni/config.yml'
   expect_rolled_back "$order"
   expect_unharmed 2 # a switchover restarts the old primary, and may restart a replica at the same time
 }

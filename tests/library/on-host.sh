@@ -628,6 +628,8 @@ roll_back_rpm() {
   says 'already secured'
   source_version=3 target_version=4
   refuses 'db-3-1.noarch.rpm is neither' secured_forecast
+  refuses 'skip this step' package_secure
+  accepted_checks=way-back
   succeeds package_secure
   says '^Not secured'
   cp third/noarch/*.rpm state/secured

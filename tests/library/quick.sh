@@ -312,6 +312,7 @@ tool.deb 8192 0 /boot/"
   [ ! -e needs ] || fail "the needs lack a package"
 }
 
+# shellcheck disable=SC2317,SC2154 # the library calls ip, and sets the variables
 test_host_addresses() {
   ip() { printf '%s\n' '1: lo    inet 127.0.0.1/8 scope host lo' '2: inet0    inet 10.1.2.3/24 scope global inet0' \
     '3: tun0    inet6 fd00::1 peer fd00::2/128 scope global'; }

@@ -7,6 +7,7 @@
 #include "tests/support/Test.h"
 #include "tests/tidy/Texts.h"
 
+#include "core/base/NewFile.h"
 #include "core/base/PlainFile.h"
 #include "core/procedure/load/Loader.h"
 #include "core/system/Folders.h"
@@ -182,7 +183,7 @@ TEST(Translations, HaveEveryText)
 {
     const QTemporaryDir temp;
     const QString dataFile = temp.filePath(QStringLiteral("data.cpp"));
-    ASSERT_TRUE(savePlainFile(dataFile, dataTexts()).has_value());
+    ASSERT_TRUE(saveFile(dataFile, dataTexts()).has_value());
     const QDir folder(test::sourcePath(QStringLiteral("translations")));
     const QStringList names = folder.entryList({QStringLiteral("quorate_*.ts")}, QDir::Files);
     ASSERT_FALSE(names.isEmpty());

@@ -95,10 +95,12 @@ ActivityPane::ActivityPane(const UiContext& context, QWidget* parent)
     column->addWidget(m_selected);
     connect(m_table, &TableView::selectedIdsChanged, this, &ActivityPane::showSelected);
     connect(m_filter, &FilterBar::textChanged, this, [this](const QString& text) {
+        m_context.activity.includeAll();
         m_table->proxy()->setFilterText(text);
         m_filter->setCounts(m_table->proxy()->rowCount(), m_model->rowCount());
     });
     connect(m_filter, &FilterBar::leaveDown, m_table, [this] { m_table->setFocus(); });
+    connect(m_onlyThis, &QCheckBox::toggled, &context.activity, &service::ActivityFeed::includeAll);
     connect(m_onlyThis, &QCheckBox::toggled, this, &ActivityPane::fill);
     connect(&context.activity, &service::ActivityFeed::changed, this, [this] {
         m_filled = false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/BoardPage.h"
 
+#include "core/base/NewFile.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/service/certificate/ByHand.h"
 #include "core/service/certificate/ImportParts.h"
@@ -410,11 +411,11 @@ void BoardPage::save(bool asCalendar)
             const TimePoint now = m_context.clock.now();
             const auto rows = ownRows();
             const int waiting = m_certificates.board()->waiting;
-            const auto saved =
-                path.isEmpty()
-                    ? Result<void>()
-                    : service::writeFile(path, asCalendar ? toCalendar(rows, now, waiting)
-                                                          : toCsv(rows, now, waiting));
+            const auto saved = path.isEmpty() ? Result<void>()
+                                              : saveFile(path,
+                                                         asCalendar ? toCalendar(rows, now, waiting)
+                                                                    : toCsv(rows, now, waiting),
+                                                         Readers::Usual);
             if (!saved) {
                 m_context.dialogs.showError(saved.error(), [] {});
             }

@@ -2,6 +2,7 @@
 #include "ui/certificates/ExchangeDialog.h"
 
 #include "core/base/Clock.h"
+#include "core/base/NewFile.h"
 #include "core/service/certificate/ByHand.h"
 #include "core/service/certificate/HostExchange.h"
 #include "core/service/certificate/ImportParts.h"
@@ -423,7 +424,7 @@ void ExchangeDialog::saveReport()
         [this,
          report = importReport(*m_work.preview(), m_context.clock.now())](const QString& path) {
             const auto saved =
-                path.isEmpty() ? Result<void>() : service::writeFile(path, report.toUtf8());
+                path.isEmpty() ? Result<void>() : saveFile(path, report.toUtf8(), Readers::Usual);
             if (!saved) {
                 m_context.dialogs.showError(saved.error(), [] {});
             }

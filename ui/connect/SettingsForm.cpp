@@ -217,7 +217,7 @@ void SettingsForm::showSource(const QString& id)
     }
     row.source->setTone(highest > Source::Discovered || row.isRequired ? Tone::Plain : Tone::Muted);
     row.field->setAccessibleDescription(dotted({row.source->text(), row.field->placeholderText()}));
-    row.field->setToolTip(QLatin1String("<p>") + row.field->placeholderText().toHtmlEscaped());
+    row.field->setToolTip(row.field->placeholderText());
 }
 
 } // namespace quorate::ui

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/metering/MeteringController.h"
 
-#include "core/base/PlainFile.h"
+#include "core/base/NewFile.h"
 #include "ui/metering/UsageCsv.h"
 #include "ui/metering/UsageWords.h"
 
@@ -339,7 +339,7 @@ void MeteringController::exportTo(const QString& path, std::optional<report::Usa
                  now = m_clock.now().time_since_epoch().count()](const std::stop_token&) {
                     const auto bytes = table ? usageCsv(*data, question, zone, *table)
                                              : report::pdfOf(*data, question, zone, now);
-                    const auto saved = bytes ? savePlainFile(path, *bytes) : fail(bytes.error());
+                    const auto saved = bytes ? saveFile(path, *bytes) : fail(bytes.error());
                     return saved.map([&path] { return tr("Saved to %1.").arg(path); });
                 },
                 {}),

@@ -112,7 +112,8 @@ void ClusterActions::removeCluster()
                                ? u' '
                                      + tr("Its nodes keep running on this computer unless you "
                                           "first stop them under Cluster > Practice clusters.")
-                               : QString())},
+                               : QString()),
+         .destructive = true},
         [this, id](bool yes) {
             if (!yes) {
                 return;

@@ -2,10 +2,10 @@
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/commands/CertificateText.h"
+#include "core/base/NewFile.h"
 #include "core/base/PlainFile.h"
 #include "core/certificate/Files.h"
 #include "core/certificate/Listing.h"
-#include "core/service/certificate/ByHand.h"
 
 #include <algorithm>
 
@@ -90,7 +90,7 @@ bool isPiped(const Arguments& arguments)
         printData(QString::fromUtf8(bytes).trimmed());
         return {};
     }
-    return path.isEmpty() ? Result<void>() : service::writeFile(path, bytes);
+    return path.isEmpty() ? Result<void>() : saveFile(path, bytes, Readers::Usual);
 }
 
 [[nodiscard]] Result<void> writeFiles(const Arguments& arguments, const Board& board, TimePoint now)

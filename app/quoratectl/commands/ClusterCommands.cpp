@@ -63,6 +63,24 @@ void removeCluster(Session& session)
     }
 }
 
+void renameCluster(Session& session)
+{
+    session.withCluster([&session](service::ClusterService& cluster) {
+        const QString before = cluster.clusterFile().name;
+        if (auto kept = cluster.rename(session.arguments().positional(0)); !kept) {
+            session.endWith(kept.error());
+            return;
+        }
+        const QString after = cluster.clusterFile().name;
+        if (session.arguments().json()) {
+            printJson({{QStringLiteral("cluster"), after}});
+        } else {
+            print(Text::tr("Cluster renamed from %1 to %2").arg(before, after));
+        }
+        session.end(kDone);
+    });
+}
+
 void setReadOnly(Session& session)
 {
     const QString wanted = session.arguments().positional(0);
@@ -263,6 +281,11 @@ Commands clusterCommands()
           {"--name", "NAME",
            Text::tr("the cluster's name (default: the system and the first host)")}},
          inSession(connectCluster)},
+        {"cluster rename",
+         "NAME",
+         Text::tr("Change the cluster's name on this computer"),
+         {},
+         inSession(renameCluster)},
         {"cluster read-only",
          "on|off",
          Text::tr("Block or allow changes to the cluster"),

@@ -2,6 +2,8 @@
 #include "app/quoratectl/Commands.h"
 #include "core/report/Verdict.h"
 
+#include <QRegularExpression>
+
 namespace quorate::ctl {
 namespace {
 
@@ -55,10 +57,29 @@ int evidenceExitCode(Standing standing)
     return kRefused;
 }
 
+/// With --signer, only those keys count: not even this computer's own.
+Result<report::EvidenceReader> readerOf(Session& session)
+{
+    static const QRegularExpression sha256(QStringLiteral("\\A[0-9A-Fa-f]{64}\\z"));
+    report::EvidenceReader reader = session.services().evidenceReader();
+    if (session.arguments().has("--signer")) {
+        reader.signers.clear();
+    }
+    for (QString given : session.arguments().values("--signer")) {
+        if (!sha256.match(given.remove(u':').remove(u' ')).hasMatch()) {
+            return fail(usage(Text::tr("--signer needs a SHA-256 fingerprint"),
+                              Text::tr("The signer finds it under Help > About Quorate")));
+        }
+        reader.signers.push_back({.subject = {}, .sha256 = QByteArray::fromHex(given.toLatin1())});
+    }
+    return reader;
+}
+
 void verifyEvidence(Session& session)
 {
-    const auto verdict = report::verifyEvidence(session.arguments().positional(0),
-                                                session.services().evidenceReader());
+    const auto verdict = readerOf(session).and_then([&](const report::EvidenceReader& reader) {
+        return report::verifyEvidence(session.arguments().positional(0), reader);
+    });
     if (!verdict) {
         session.endWith(verdict.error());
         return;
@@ -79,7 +100,8 @@ Commands evidenceCommands()
         {"verify",
          "EVIDENCE",
          Text::tr("Verify a run's evidence archive offline"),
-         {},
+         {{"--signer", "SHA256",
+           Text::tr("the fingerprint of the expected signer's key (may be repeated)")}},
          inSession(verifyEvidence)},
     };
 }

@@ -6,6 +6,7 @@
 #include "app/quoratectl/Signals.h"
 #include "app/quoratectl/commands/JobLog.h"
 #include "app/quoratectl/commands/RunCommands.h"
+#include "core/base/Log.h"
 #include "core/base/Text.h"
 #include "core/domain/ClusterTraits.h"
 #include "core/run/Availability.h"
@@ -14,10 +15,13 @@
 #include "core/service/progress/StopAdvice.h"
 #include "core/service/rollback/Rollback.h"
 
+#include <QDir>
 #include <QTimer>
 
 namespace quorate::ctl {
 namespace {
+
+QString reportFolderKey(const RunId& id) { return QLatin1String("report-folder/") + id.value; }
 
 /// Our own choice: a lease request takes about 50 ms, and the lease eventually expires anyway.
 constexpr std::chrono::seconds kLeaveLimit{10};
@@ -209,7 +213,9 @@ private:
 
     void report(const run::RunView& view, const QString& result, int code)
     {
-        const QString folder = m_session.arguments().value("--report");
+        const QString folder = m_session.arguments().value(
+            "--report",
+            m_session.services().store().setting(reportFolderKey(m_id), {}).value_or(QString()));
         if (folder.isEmpty()) {
             sayResult(view, result, code, {});
             return;
@@ -427,6 +433,11 @@ void awaitTaken(Session& session, const run::RunView& asked) { new Awaiter(sessi
 
 void followRun(Session& session, const RunId& id, From from, Sequel sequel)
 {
+    // The command that finishes the run may be a later one, in another folder.
+    if (const QString folder = session.arguments().value("--report"); !folder.isEmpty()) {
+        log::warnIfFailed(session.services().store().setSetting(reportFolderKey(id),
+                                                                QDir(folder).absolutePath()));
+    }
     new Follower(session, id, from, std::move(sequel));
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/commands/HostRecording.h"
 
-#include "core/base/PlainFile.h"
+#include "core/base/NewFile.h"
 #include "core/system/check/Redaction.h"
 #include "core/system/check/Replay.h"
 
@@ -91,7 +91,7 @@ Async<QString> recordHost(Session& session, const TriedHost& host, const platfor
             }
             QDir().mkpath(QFileInfo(path).path()); // if this fails, so does the file
             return check::recordingText(check::expecting(recording, results))
-                .and_then([&](const QByteArray& text) { return savePlainFile(path, text); })
+                .and_then([&](const QByteArray& text) { return saveFile(path, text); })
                 .map([&] { return QString(path); });
         });
 }

@@ -2,6 +2,7 @@
 #include "app/quoratectl/commands/HostText.h"
 
 #include "core/domain/ClusterSize.h"
+#include "core/system/SettingFields.h"
 
 #include <QJsonArray>
 
@@ -49,7 +50,8 @@ std::vector<TextList> settingRows(const systems::Definition& definition, const C
     std::vector<std::vector<HostSetting>> hosts;
     hosts.reserve(reports.size());
     for (size_t host = 0; host < reports.size(); ++host) {
-        hosts.push_back(systems::hostSettings(definition, reports[host].findings, file.settings,
+        hosts.push_back(systems::hostSettings(systems::forHostsOf(definition, file),
+                                              reports[host].findings, file.settings,
                                               file.nodes[host].settings));
     }
     std::vector<TextList> rows;
@@ -100,8 +102,9 @@ QJsonArray hostReportsJson(const systems::Definition& definition, const ClusterF
     for (size_t host = 0; host < reports.size(); ++host) {
         const service::HostReport& report = reports[host];
         QJsonArray settings;
-        for (const HostSetting& setting : systems::hostSettings(
-                 definition, report.findings, file.settings, file.nodes[host].settings)) {
+        for (const HostSetting& setting :
+             systems::hostSettings(systems::forHostsOf(definition, file), report.findings,
+                                   file.settings, file.nodes[host].settings)) {
             settings.append(QJsonObject{{QStringLiteral("id"), setting.id},
                                         {QStringLiteral("value"), setting.value},
                                         {QStringLiteral("source"), sourceWord(setting.source)}});

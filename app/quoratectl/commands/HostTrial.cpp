@@ -5,6 +5,7 @@
 #include "core/platform/feature/Metering.h"
 #include "core/platform/feature/Trials.h"
 #include "core/service/cluster/HostReport.h"
+#include "core/system/SettingFields.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -72,8 +73,9 @@ void printDiscovery(const TriedHost& host, const platform::Discovered& discovere
                   ? Text::tr("Discovery found %1").arg(host.definition->title)
                   : Text::tr("Discovery did not find %1 running").arg(host.definition->title));
     std::vector<TextList> rows;
-    for (const auto& [id, value, source] : systems::hostSettings(
-             *host.definition, findings, file.settings, file.nodes.front().settings)) {
+    for (const auto& [id, value, source] :
+         systems::hostSettings(systems::forHostsOf(*host.definition, file), findings, file.settings,
+                               file.nodes.front().settings)) {
         rows.push_back({id, service::sourceName(source), value});
     }
     printTable({Text::tr("SETTING"), Text::tr("SOURCE"), Text::tr("VALUE")}, rows);

@@ -3,7 +3,7 @@
 #include "app/quoratectl/commands/PackageOptions.h"
 #include "app/quoratectl/commands/PlanFile.h"
 #include "app/quoratectl/commands/updates/UpdatesCommand.h"
-#include "core/base/PlainFile.h"
+#include "core/base/NewFile.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/Words.h"
 #include "core/procedure/check/Checks.h"
@@ -25,7 +25,7 @@ void writePlan(Session& session, const procedure::Plan& plan)
     const QByteArray text = procedure::toYaml(plan);
     const QString path = session.arguments().outputFile();
     if (!path.isEmpty()) {
-        if (auto saved = savePlainFile(path, text); !saved) {
+        if (auto saved = saveFile(path, text, Readers::Usual); !saved) {
             session.endWith(saved.error());
             return;
         }

@@ -2,6 +2,7 @@
 #include "core/metering/store/UsageStore.h"
 
 #include "core/metering/store/PoolSpans.h"
+#include "core/metering/store/UsageClock.h"
 #include "core/metering/store/UsageDeletion.h"
 
 namespace quorate::store {
@@ -115,11 +116,12 @@ Result<void> UsageStore::deleteUntil(qint64 until)
 Result<metering::Deleted> UsageStore::reduce(qint64 now)
 {
     const auto days = keptDays();
-    const auto before = days ? m_sums.sumsUntil() : days;
+    const auto settled = days ? settledUsageTime(m_database, *days, now) : days;
+    const auto before = settled ? repairedSumsUntil(m_database, now) : settled;
     if (!before) {
         return fail(before.error());
     }
-    const qint64 until = *days == 0 ? 0 : (now / kDayMs - *days) * kDayMs;
+    const qint64 until = *days == 0 ? 0 : (*settled / kDayMs - *days) * kDayMs;
     Result<void> done;
     if (until > *before) {
         // Otherwise SQLite leaves deleted data in the file.

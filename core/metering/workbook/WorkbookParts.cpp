@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/metering/workbook/WorkbookParts.h"
 
+#include "core/metering/Gunzip.h"
+
 #include <archive.h>
 #include <archive_entry.h>
 #include <expat.h>
@@ -147,6 +149,9 @@ Result<bool> WorkbookParts::read(const QString& path, const XmlVisit& visit)
         m_xmlBytes += size;
         if (size < 0 || m_xmlBytes > kXmlBytesMax) {
             return fail(size < 0 ? damagedWorkbook() : hugeWorkbook());
+        }
+        if (expandsTooMuch(m_zip.size(), m_xmlBytes)) {
+            return fail(overExpansion());
         }
         if (auto taken = xml.read({piece.data(), std::size_t(size)}); !taken || size == 0) {
             return taken.map([] { return true; });

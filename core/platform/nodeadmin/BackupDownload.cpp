@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/nodeadmin/BackupDownload.h"
 
-#include "core/base/MoveIntoPlace.h"
-#include "core/os/Os.h"
+#include "core/base/NewFile.h"
 
-#include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -22,62 +20,6 @@ Error storageError(const QString& path, const Text& reason)
                      Text::tr("Cannot write %1: %2").arg(path, reason),
                      Text::tr("Choose a writable folder with enough free space"));
 }
-
-/// A file that gets its final name only when complete. An incomplete one is removed.
-class PartFile {
-public:
-    explicit PartFile(const QString& path)
-        : m_path(path)
-        , m_file(path + QStringLiteral(".part"))
-    {}
-    ~PartFile()
-    {
-        if (!m_kept) {
-            m_file.remove();
-        }
-    }
-    PartFile(const PartFile&) = delete;
-    PartFile& operator=(const PartFile&) = delete;
-
-    Result<void> open()
-    {
-        m_file.remove(); // left by an earlier attempt, perhaps with other permissions
-        if (!m_file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered,
-                         QFile::ReadOwner | QFile::WriteOwner)) {
-            return fail(storageError(m_file.fileName(), m_file.errorString()));
-        }
-        return {};
-    }
-    Result<void> write(const QByteArray& part)
-    {
-        m_hash.addData(part);
-        if (m_file.write(part) != part.size()) {
-            return fail(storageError(m_file.fileName(), m_file.errorString()));
-        }
-        return {};
-    }
-    Result<void> keep()
-    {
-        if (!os::syncFile(m_file.handle())) {
-            return fail(
-                storageError(m_file.fileName(), Text::tr("the data cannot be flushed to disk")));
-        }
-        m_file.close();
-        if (!moveIntoPlace(m_file, m_path)) {
-            return fail(storageError(m_path, m_file.errorString()));
-        }
-        m_kept = true;
-        os::syncFolder(QFileInfo(m_path).absolutePath());
-        return {};
-    }
-    [[nodiscard]] QByteArray sha256() const { return m_hash.result(); }
-
-private:
-    QString m_path;
-    QFile m_file;
-    QCryptographicHash m_hash{QCryptographicHash::Sha256};
-    bool m_kept = false;
-};
 
 QString fileNamePart(const QString& text)
 {
@@ -101,13 +43,13 @@ QString backupPath(const QString& id, const char* what)
 Async<bool> downloadFile(const std::shared_ptr<NodeClient>& node, net::HttpRequest request,
                          const QString& path, const QByteArray& sha256, std::stop_token stop)
 {
-    auto file = std::make_shared<PartFile>(path);
+    auto file = std::make_shared<DownloadedFile>(path, Readers::Owner, "backup-not-written");
     if (auto opened = file->open(); !opened) {
         return ready<bool>(fail(opened.error()));
     }
     request.limits.total = Millis(0);
     request.limits.idle = kIdle;
-    request.sink = [file](const QByteArray& part) { return file->write(part); };
+    request.sink = [file](const QByteArray& part) { return file->append(part); };
     return andThen(
         node->send(std::move(request), std::move(stop)),
         [file, sha256](const net::HttpResponse&) -> Result<bool> {
@@ -118,7 +60,7 @@ Async<bool> downloadFile(const std::shared_ptr<NodeClient>& node, net::HttpReque
                         "The downloaded backup does not match the checksum that the node reported"),
                     Text::tr("Create the backup again"));
             }
-            return file->keep().map([] { return true; });
+            return file->commit().map([] { return true; });
         });
 }
 

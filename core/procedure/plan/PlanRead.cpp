@@ -74,7 +74,7 @@ namespace {
 namespace own = detail::planField;
 
 /// Our own bounds: a plan of 1,000 nodes has 25,000 steps.
-constexpr yaml::Limits kLimits{32 * 1024 * 1024, 8, 2'000'000};
+constexpr yaml::Limits kLimits{32 * 1024 * 1024, 8, 1'300'000};
 constexpr qint64 kVotersMax = 1000;
 constexpr qint64 kSizeMax = 1'000'000'000'000'000;
 constexpr int kSha256Bytes = 32;

@@ -12,10 +12,11 @@
 #include <yaml-cpp/parser.h>
 
 #include <algorithm>
+#include <cstring>
+#include <istream>
 #include <map>
 #include <optional>
 #include <set>
-#include <sstream>
 
 namespace quorate::procedure::yaml {
 namespace {
@@ -88,6 +89,7 @@ public:
         : m_limits(limits)
     {}
     [[nodiscard]] Node take() { return std::move(m_root); }
+    [[nodiscard]] int valueCount() const { return m_count; }
 
     void OnDocumentStart(const YAML::Mark& mark) override { m_root.line = placeOf(mark).line; }
     void OnDocumentEnd() override {}
@@ -308,6 +310,41 @@ private:
     int m_count = 0;
 };
 
+/// The parser reads all of a `[…]` or `{…}` before it reports any of it, and keeps hundreds of
+/// bytes for each bracket and comma. So the builder's limits alone would apply too late.
+class MeteredText final : public std::streambuf {
+public:
+    MeteredText(QByteArray text, const Builder& builder)
+        : m_text(std::move(text))
+        , m_builder(builder)
+    {
+        setg(m_text.data(), m_text.data(), m_text.data());
+    }
+
+private:
+    int_type underflow() override
+    {
+        constexpr std::ptrdiff_t kChunkBytes = 4096;
+        constexpr int kMarksAheadMax = 200'000;
+        char* const end = gptr() + std::min(kChunkBytes, m_text.end() - gptr());
+        if (std::exchange(m_seen, m_builder.valueCount()) != m_builder.valueCount()) {
+            m_marks = 0;
+        }
+        m_marks += std::count_if(gptr(), end, [](char c) { return std::strchr("[]{},:?-", c); });
+        if (m_marks > kMarksAheadMax) {
+            throw Refusal{1 + int(std::count(eback(), gptr(), '\n')), 1,
+                          Text::tr("one value has more than %1 parts").arg(kMarksAheadMax)};
+        }
+        setg(eback(), gptr(), end);
+        return gptr() == end ? traits_type::eof() : traits_type::to_int_type(*gptr());
+    }
+
+    QByteArray m_text;
+    const Builder& m_builder;
+    int m_seen = 0;
+    std::ptrdiff_t m_marks = 0;
+};
+
 class Silent final : public YAML::EventHandler {
 public:
     void OnDocumentStart(const YAML::Mark&) override {}
@@ -329,9 +366,11 @@ public:
 
 Node build(const QByteArray& text, const Limits& limits)
 {
-    std::istringstream stream(text.toStdString());
-    YAML::Parser parser(stream);
     Builder builder(limits);
+    MeteredText source(text, builder);
+    std::istream stream(&source);
+    stream.exceptions(std::ios::badbit); // passes a Refusal on
+    YAML::Parser parser(stream);
     if (!parser.HandleNextDocument(builder)) {
         throw Refusal{1, 1, Text::tr("the file is empty")};
     }
@@ -411,7 +450,8 @@ Result<Node> parse(const QByteArray& text, const QString& fileName, const QStrin
                     Text::tr("Correct the file and try again"));
     };
     if (text.size() > limits.bytesMax) {
-        return refused(1, 1, Text::tr("the file is larger than %1 bytes").arg(limits.bytesMax));
+        return refused(1, 1,
+                       Text::tr("the file is larger than %1").arg(toLimitText(limits.bytesMax)));
     }
     const auto decoded = decodeText(text);
     if (!decoded) {

@@ -144,8 +144,9 @@ std::optional<QString> valueIn(const procedure::Plan& plan, const procedure::Pla
 {
     output.remove(u'\r');
     std::optional<QString> value;
-    if (step.data.pattern.isEmpty()) {
-        value = output.trimmed().section(u'\n', -1).trimmed();
+    const QString lastLine = output.trimmed().section(u'\n', -1).trimmed();
+    if (step.data.pattern.isEmpty() || procedure::isSecretPlaceholder(lastLine)) {
+        value = lastLine;
     } else {
         const QRegularExpression pattern(step.data.pattern, QRegularExpression::MultilineOption);
         for (const QRegularExpressionMatch& match : pattern.globalMatch(output)) {

@@ -29,6 +29,8 @@ public:
     } ///< newest first
     /// Reads just one row if nothing is new. Visible windows call it once a second.
     void look();
+    /// From now on, `entries` has the older ones too. For a search.
+    void includeAll();
 
 Q_SIGNALS:
     void changed();
@@ -37,6 +39,7 @@ private:
     Read m_read;
     Verify m_verify;
     std::vector<store::ActivityEntry> m_entries;
+    int m_countMax = kEntriesMax;
 };
 
 } // namespace quorate::service

@@ -96,7 +96,9 @@ std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timelin
     const bool serves = assessment.state == quorum::ClusterState::Quorate
                         || assessment.state == quorum::ClusterState::AtRisk;
     const bool countsRoles = !assessment.rules.empty();
-    if (!serves || (countsRoles ? assessment.margin > 0 : assessment.ready > assessment.majority)) {
+    const bool hasMargin =
+        countsRoles ? assessment.margin > 0 : assessment.ready > assessment.majority;
+    if (!serves || (hasMargin && !countsAsProduction(status.identity.environment))) {
         return needs;
     }
     for (const quorum::VoterVerdict& verdict : assessment.verdicts) {
@@ -122,9 +124,11 @@ std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timelin
         Need& need = needs.emplace_back(needFor(status, verdict.node));
         need.title = (isSilent ? Text::tr("%1 cannot be reached") : Text::tr("%1 is down"))
                          .arg(verdict.name);
+        const Text atRisk = countsRoles
+                                ? Text::tr("One more failure will break an availability rule")
+                                : Text::tr("One more failure will stop the cluster");
         need.text = Text::sentences(
-            {countsRoles ? Text::tr("One more failure will break an availability rule")
-                         : Text::tr("One more failure will stop the cluster")});
+            {hasMargin ? Text::tr("The cluster can still survive another failure") : atRisk});
         need.since = outage->start;
     }
     return needs;

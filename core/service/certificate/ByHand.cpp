@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/certificate/ByHand.h"
 
+#include "core/base/NewFile.h"
 #include "core/base/PlainFile.h"
 #include "core/os/Os.h"
 #include "core/service/certificate/ExchangeService.h"
 
 #include <QDir>
-#include <QSaveFile>
 
 #include <algorithm>
 
@@ -18,25 +18,6 @@ constexpr auto kCertificateFile = "certificate.pem";
 constexpr auto kKeyFile = "key.pem";
 constexpr auto kBothFile = "key-and-certificate.pem";
 constexpr qint64 kFileMax = 1024 * 1024; ///< a chain of four is 8 KB
-
-[[nodiscard]] Result<void> write(const QString& path, const QByteArray& bytes,
-                                 std::optional<QFileDevice::Permissions> permissions)
-{
-    if (auto allowed = mayWrite(path); !allowed) {
-        return allowed;
-    }
-    QSaveFile file(path);
-    // Set permissions before writing: QSaveFile creates an owner-only file, but copies the
-    // permissions of a file that it replaces.
-    if (!file.open(QIODevice::WriteOnly) || (permissions && !file.setPermissions(*permissions))
-        || file.write(bytes) != bytes.size() || !file.commit()
-        || (permissions && !os::makePrivate(path))) { // Windows ignores the permissions
-        return fail(ErrorKind::Storage, QStringLiteral("cannot-write"),
-                    Text::tr("Cannot write %1: %2").arg(path, file.errorString()),
-                    Text::tr("Choose a folder that you own"));
-    }
-    return {};
-}
 
 /// Follows the products' own guides.
 TextList stepsByHand(const ClusterFile& file)
@@ -110,7 +91,7 @@ Result<TextList> prepareByHand(const ClusterFile& file, const QString& folder,
     both.reserve(keyPem.reveal().size() + chainPem.size()); // reallocating would leave a key copy
     both += keyPem.reveal();
     both += chainPem;
-    const auto whole = writePrivateFile(QDir(folder).filePath(QLatin1String(kBothFile)), both);
+    const auto whole = saveFile(QDir(folder).filePath(QLatin1String(kBothFile)), both);
     wipeBytes(both);
     if (!whole) {
         return fail(whole.error());
@@ -124,16 +105,6 @@ Result<TextList> prepareByHand(const ClusterFile& file, const QString& folder,
     return steps;
 }
 
-Result<void> writeFile(const QString& path, const QByteArray& bytes)
-{
-    return write(path, bytes, std::nullopt);
-}
-
-Result<void> writePrivateFile(const QString& path, const QByteArray& bytes)
-{
-    return write(path, bytes, QFileDevice::ReadOwner | QFileDevice::WriteOwner);
-}
-
 Result<QStringList> writePair(const QString& folder, const QByteArray& chainPem,
                               const Secret& keyPem)
 {
@@ -145,8 +116,8 @@ Result<QStringList> writePair(const QString& folder, const QByteArray& chainPem,
                     Text::tr("Cannot restrict access to the folder %1").arg(folder),
                     Text::tr("Choose a folder that you own"));
     }
-    return writePrivateFile(certificate, chainPem)
-        .and_then([&] { return writePrivateFile(key, keyPem.reveal()); })
+    return saveFile(certificate, chainPem)
+        .and_then([&] { return saveFile(key, keyPem.reveal()); })
         .map([&] {
             return QStringList{certificate, key};
         });

@@ -20,9 +20,6 @@ inline constexpr char kByHand[] = "by-hand"; ///< CertificatePair::id
                                              const QByteArray& chainPem, const Secret& keyPem,
                                              const TextList& ownSteps);
 
-/// Both fail with Storage "cannot-write". A private file is accessible only to its owner.
-[[nodiscard]] Result<void> writeFile(const QString& path, const QByteArray& bytes);
-[[nodiscard]] Result<void> writePrivateFile(const QString& path, const QByteArray& bytes);
 /// The files that `writePair` wrote, as one PEM text.
 [[nodiscard]] Result<std::shared_ptr<const Secret>> readPairFiles(const QString& folder);
 [[nodiscard]] Error noFormer(); ///< NotFound "no-former-pair"

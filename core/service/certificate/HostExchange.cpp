@@ -154,7 +154,7 @@ Async<ExchangePreview> plannedPreview(const HostExchanges& of, const ExchangeWis
             Text::tr("The old CA stays trusted. To drop it, repeat the CA change with the same "
                      "certificates once the cluster is healthy"));
     }
-    rollout.rehearsal.warnings += hostNotes(*of.cluster.status()->snapshot, kInputLogNote);
+    const TextList logging = hostNotes(*of.cluster.status()->snapshot, kInputLogNote);
     const auto exchange = std::make_shared<HostExchange>(HostExchange{rollout});
     ExchangePreview preview{.candidate = wish.candidate,
                             .pair = pair,
@@ -167,9 +167,14 @@ Async<ExchangePreview> plannedPreview(const HostExchanges& of, const ExchangeWis
     preview.differences = rollout.differences();
     const Resolver<ExchangePreview> out;
     deliver(of.upgrades.plan(exchangePlanRequest(wish, *chosen, rollout, now)), &of.cluster,
-            [out, preview, exchange](const Result<procedure::Plan>& plan) mutable {
+            [out, preview, exchange, logging](const Result<procedure::Plan>& plan) mutable {
                 if (plan) {
                     exchange->plan = *plan;
+                    if (!logging.isEmpty() && preview.candidate
+                        && !preview.candidate->keys.empty()) {
+                        exchange->plan->warnings.push_back(
+                            {kInputLogNote, Severity::Warning, Text::sentences(logging)});
+                    }
                     preview.differences.append(
                         Text::sentences({plan->procedureTitle, plan->userImpact}));
                 } else {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/certificate/ServerTrust.h"
 
+#include "core/base/NewFile.h"
 #include "core/base/PlainFile.h"
 #include "core/certificate/Request.h"
 #include "core/service/certificate/BoardLook.h"
@@ -97,7 +98,7 @@ Result<QStringList> saveCertificates(const QString& folder, const TrustMembers& 
     dir.mkpath(QStringLiteral("."));
     QStringList paths;
     for (const auto& [path, pem] : files) {
-        if (const auto saved = savePlainFile(path, pem); !saved) {
+        if (const auto saved = saveFile(path, pem); !saved) {
             return fail(saved.error());
         }
         paths.append(path);

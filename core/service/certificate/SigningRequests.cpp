@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/certificate/SigningRequests.h"
 
+#include "core/base/NewFile.h"
 #include "core/base/PlainFile.h"
 #include "core/certificate/Judge.h"
 #include "core/certificate/Read.h"
@@ -121,7 +122,7 @@ Async<RequestRecord> SigningRequests::make(RequestOrder order)
                            all.insert(all.begin(), record);
                            auto done = self->save(all);
                            if (done && !order.requestFile.isEmpty()) {
-                               done = writeFile(order.requestFile, request->pem);
+                               done = saveFile(order.requestFile, request->pem, Readers::Usual);
                            }
                            if (!done) {
                                return fail(std::move(done).error());
@@ -140,17 +141,13 @@ Async<bool> SigningRequests::keepKey(const RequestOrder& order, const certificat
     }
     return ready<bool>(
         certificate::lockedKeyPem(key, *order.passphrase).and_then([&order](const QByteArray& pem) {
-            // Create the file exclusively: another process may want the same name right now.
-            QFile file(order.keyFile);
-            if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly) && file.exists()) {
+            NewFile file(order.keyFile);
+            const auto written =
+                file.append(pem).and_then([&file] { return file.commitUnlessTaken(); });
+            if (!written && QFileInfo::exists(order.keyFile)) {
                 return Result<bool>(fail(keyFileTaken(order.keyFile)));
             }
-            file.close();
-            auto written = writePrivateFile(order.keyFile, pem).map([] { return true; });
-            if (!written) {
-                file.remove(); // remove the empty file to free the name
-            }
-            return written;
+            return written.map([] { return true; });
         }));
 }
 

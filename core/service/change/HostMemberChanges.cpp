@@ -43,6 +43,7 @@ act::Command memberCommand(const platform::Capabilities& able, const MemberWish&
     act::Command command = able.definition->actions.at(action);
     Variables variables = wish.variables;
     variables[QStringLiteral("node")] = host.value;
+    variables[QStringLiteral("accepted_checks")] = wish.overrides.join(u' ');
     const bool isListed = able.hosts.contains(host);
     if (const auto own = able.hosts.find(isListed ? host : wish.via); own != able.hosts.end()) {
         variables.insert(own->second.variables.begin(), own->second.variables.end());

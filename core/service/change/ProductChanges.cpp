@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/change/ProductChanges.h"
 
-#include "core/base/PlainFile.h"
+#include "core/base/NewFile.h"
 #include "core/platform/feature/Licences.h"
 #include "core/platform/feature/Products.h"
 #include "core/platform/feature/Workloads.h"
@@ -24,7 +24,7 @@ Result<bool> keepActivation(const QString& folder, const QString& name, const QB
 {
     const QString path = QDir(folder).filePath(QFileInfo(name).fileName());
     QDir().mkpath(folder); // a failure shows up on the next line
-    return savePlainFile(path, content, "activation-not-kept").map([] { return true; });
+    return saveFile(path, content, Readers::Owner, "activation-not-kept").map([] { return true; });
 }
 
 ChangeStep activateStep(const NodeId& node, const QString& name, const QStringList& files)

@@ -43,9 +43,8 @@ QStringList hostsIn(const QString& text)
 Result<ClusterFile> checkedCluster(const systems::Definition& definition, const HostList& list)
 {
     return clusterOfHosts(definition, list).and_then([&definition](const ClusterFile& file) {
-        return systems::rulesWith(definition, file.settings).map([&file](const AvailabilityRules&) {
-            return file;
-        });
+        return systems::rulesWith(systems::forHostsOf(definition, file), file.settings)
+            .map([&file](const AvailabilityRules&) { return file; });
     });
 }
 

@@ -6,7 +6,6 @@
 #include "core/domain/PlatformFacts.h"
 #include "core/service/cluster/Account.h"
 #include "core/system/Findings.h"
-#include "core/system/SettingFields.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -53,11 +52,10 @@ Result<QJsonObject> checkedSettings(const systems::Definition& definition, const
     });
 }
 
-/// The cluster's settings, with what depends on its hosts: their IDs, and their majority.
+/// The cluster's settings, with each host that they name as its ID.
 Result<Variables> withListedHosts(const systems::Definition& definition, const HostList& list)
 {
     Variables settings = list.settings;
-    settings.merge(systems::majorityDefaults(definition, int(list.hosts.size())));
     for (const systems::Setting& setting : definition.settings) {
         const auto given = settings.find(setting.id);
         if (!setting.isHost || given == settings.end() || given->second.isEmpty()) {

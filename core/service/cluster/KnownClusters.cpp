@@ -4,6 +4,7 @@
 #include "core/domain/PlatformFacts.h"
 #include "core/net/TrustStore.h"
 #include "core/service/cluster/Account.h"
+#include "core/service/cluster/Instances.h"
 
 #include <algorithm>
 
@@ -36,9 +37,10 @@ bool sharesNode(const ClusterProfile& one, const ClusterProfile& other)
 bool isAtSamePlace(const ClusterProfile& known, const ClusterProfile& found)
 {
     // Hosts can be edited, and the id stays that of the first ones.
-    const bool hasSameNodes =
-        (factsOf(known.file.platform).hasEditableHosts ? clusterIdOf(known.file) : known.id)
-        == clusterIdOf(found.file);
+    const bool hasSameNodes = factsOf(known.file.platform).hasEditableHosts
+                                  ? clusterIdOf(known.file) == clusterIdOf(found.file)
+                                        && givenUnit(known.file) == givenUnit(found.file)
+                                  : known.id == clusterIdOf(found.file);
     if (known.file.platform != found.file.platform || !tellsItsId(known)) {
         return known.file.platform == found.file.platform && hasSameNodes;
     }

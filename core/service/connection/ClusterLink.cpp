@@ -4,6 +4,7 @@
 #include "core/base/Log.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/quorum/LostSight.h"
+#include "core/service/change/Renaming.h"
 #include "core/service/cluster/ConnectionEdit.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/KeptPassword.h"
@@ -244,16 +245,18 @@ Result<void> ClusterLink::rename(const QString& name)
         return fail(ErrorKind::Validation, QStringLiteral("bad-name"),
                     Text::tr("A cluster name must have 1 to %1 characters").arg(kChosenNameMax));
     }
-    auto kept =
-        changeProfile([&after](auto& stored) {
-            stored.file.name = after;
-        }).and_then([&] {
-              return m_context.store.setSetting(chosenNameKey(m_profile.id), after);
-          }).and_then([&] {
-            return m_context.store.log().addActivity(
-                m_context.actor(), m_profile.id, QStringLiteral("setting"),
-                Text::tr("Cluster renamed from %1 to %2").arg(before, after));
-        });
+    auto kept = prepareRename(m_context, m_profile, after)
+                    .and_then([&] {
+                        return changeProfile([&after](auto& stored) { stored.file.name = after; });
+                    })
+                    .and_then([&] {
+                        return m_context.store.setSetting(chosenNameKey(m_profile.id), after);
+                    })
+                    .and_then([&] {
+                        return m_context.store.log().addActivity(
+                            m_context.actor(), m_profile.id, QStringLiteral("setting"),
+                            Text::tr("Cluster renamed from %1 to %2").arg(before, after));
+                    });
     adoptSettings();
     return kept;
 }

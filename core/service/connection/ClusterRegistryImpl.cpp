@@ -2,8 +2,10 @@
 #include "core/service/connection/ClusterRegistryImpl.h"
 
 #include "core/domain/PlatformFacts.h"
+#include "core/service/change/Renaming.h"
 #include "core/service/cluster/ConnectFlow.h"
 #include "core/service/cluster/ConnectionEdit.h"
+#include "core/service/cluster/Instances.h"
 #include "core/service/cluster/KeptPassword.h"
 #include "core/service/cluster/KnownClusters.h"
 #include "core/service/cluster/StatusWords.h"
@@ -93,6 +95,16 @@ Async<ConnectOutcome> ClusterRegistryImpl::connectCluster(ConnectRequest request
     if (check != nullptr && !request.leaseNamespace.isEmpty()) {
         if (auto checked = check(request.leaseNamespace); !checked) {
             return ready<ConnectOutcome>(fail(std::move(checked).error()));
+        }
+    }
+    if (factsOf(request.file.platform).hasEditableHosts && !request.known) {
+        auto connection = connectionOf(m_context.store, profiles(), request.file);
+        if (!connection) {
+            return ready<ConnectOutcome>(fail(std::move(connection).error()));
+        }
+        request.file = connection->file;
+        if (meantBy(m_profiles, {.file = request.file}) == nullptr) { // its unit was discovered
+            request.known = connection->known;
         }
     }
     if (const auto checked = checkHosts(request); !checked) {
@@ -217,7 +229,13 @@ void ClusterRegistryImpl::onFlowEnded(ConnectFlow& flow, const ConnectRequest& r
             profile.leaseNamespace = kept; // `finish` switches the namespace
         }
     }
-    if (auto kept = keep(flow, profile); !kept) {
+    // Other clusters get their names from a file or a server, and may share one.
+    const bool isRenamed = before && before->file.name != profile.file.name
+                           && factsOf(profile.file.platform).hasEditableHosts;
+    if (auto kept =
+            (isRenamed ? prepareRename(m_context, *before, profile.file.name) : Result<void>())
+                .and_then([&] { return keep(flow, profile); });
+        !kept) {
         out.resolve(fail(std::move(kept).error()));
         return;
     }

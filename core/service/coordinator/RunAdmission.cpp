@@ -111,7 +111,11 @@ Async<RunId> RunAdmission::start(StartRequest request)
                 if (request.onChecked) {
                     request.onChecked(found->checks);
                 }
-                const Admission known = admissionOf(found->plan, found->checks);
+                Admission known = admissionOf(found->plan, found->checks);
+                if (request.channel == Channel::Window && request.shownChecks) {
+                    checkNoFurtherLoss(request.plan, *request.shownChecks, found->checks)
+                        .or_else([&known](const Error& error) { known.blockers.push_back(error); });
+                }
                 if (!known.blockers.empty()) {
                     unneeded.request_stop();
                     out.resolve(fail(known.blockers.front()));

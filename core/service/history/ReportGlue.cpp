@@ -2,7 +2,7 @@
 #include "core/service/history/ReportGlue.h"
 
 #include "core/base/Log.h"
-#include "core/base/PlainFile.h"
+#include "core/base/NewFile.h"
 #include "core/report/Evidence.h"
 #include "core/report/LinkedRuns.h"
 
@@ -115,12 +115,13 @@ public:
         const auto runs = reportedRuns(input, run->history, now);
         const report::doc::Document document = report::linkedDocument(runs, now);
         const QJsonDocument json(report::linkedJson(runs, now));
-        if (auto done = savePlainFile(paths[0], toHtml(document).toUtf8(), "report-not-written");
+        if (auto done =
+                saveFile(paths[0], toHtml(document).toUtf8(), Readers::Owner, "report-not-written");
             !done) {
             return fail(std::move(done).error());
         }
-        if (auto done =
-                savePlainFile(paths[1], json.toJson(QJsonDocument::Indented), "report-not-written");
+        if (auto done = saveFile(paths[1], json.toJson(QJsonDocument::Indented), Readers::Owner,
+                                 "report-not-written");
             !done) {
             return fail(std::move(done).error());
         }
@@ -137,7 +138,7 @@ public:
         paths.append(into.filePath(QStringLiteral("report.pdf")));
         return toPdf(document)
             .and_then([&paths](const QByteArray& pdf) {
-                return savePlainFile(paths.last(), pdf, "report-not-written");
+                return saveFile(paths.last(), pdf, Readers::Owner, "report-not-written");
             })
             .map([&paths] { return paths; });
     }

@@ -6,6 +6,7 @@
 #include "core/procedure/plan/Planner.h"
 #include "core/run/Machine.h"
 #include "core/run/Replay.h"
+#include "core/run/RunSecrets.h"
 #include "core/run/SnapshotJson.h"
 #include "core/service/ProcessLock.h"
 #include "core/service/history/ReportGlue.h"
@@ -23,8 +24,19 @@ namespace quorate::service {
 
 namespace {
 
-/// Activity entries searched for those of a run. Our own choice: a year of heavy use.
-constexpr int kActivityMax = 20'000;
+/// Early enough for the run and those linked to it. The archive narrows it to each run.
+TimePoint activityStart(const ReportInput& input)
+{
+    TimePoint first = TimePoint::max();
+    for (const run::JournalRecord& record : input.journal) {
+        first = std::min(first, record.at);
+    }
+    first -= std::chrono::days(1);
+    for (const ReportInput& linked : input.linked) {
+        first = std::min(first, activityStart(linked));
+    }
+    return first;
+}
 
 /// Never overwrites an existing report: the run gets its own subfolder instead.
 QString ownFolder(const QString& folder, const RunId& id)
@@ -245,7 +257,11 @@ Result<RunViewPtr> RunBook::viewFromJournal(const store::RunRow& row, bool drive
     }
     auto view = std::make_shared<run::RunView>(run::viewOf(*plan, *state, now));
     view->planHash = row.planHash;
-    return RunViewPtr(std::move(view));
+    run::RunSecrets secrets(m_journal, *plan, *state);
+    return secrets.load().map([&] {
+        secrets.revealIn(*view);
+        return RunViewPtr(view);
+    });
 }
 
 QString RunBook::lockPath(const RunId& id) const
@@ -515,7 +531,7 @@ Async<QStringList> RunBook::exportReport(RunId id, QString folder, Pool& pool)
                                        Text::tr("This build does not support reports")));
     }
     ReportInput input = *std::move(read);
-    auto activity = m_context.store.log().activity(kActivityMax);
+    auto activity = m_context.store.log().activityOf(input.row.cluster, activityStart(input));
     if (!activity) {
         return ready<QStringList>(fail(std::move(activity).error()));
     }

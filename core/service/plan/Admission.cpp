@@ -6,6 +6,8 @@
 #include "core/run/Machine.h"
 #include "core/service/cluster/CheckVerdict.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <map>
 
@@ -67,6 +69,29 @@ void addTarget(const procedure::Plan& plan, Admission& out)
 }
 
 } // namespace
+
+Result<void> checkNoFurtherLoss(const procedure::Plan& plan,
+                                const std::vector<procedure::CheckResult>& shown,
+                                const std::vector<procedure::CheckResult>& fresh)
+{
+    const auto gist = [](const procedure::CheckResult& result) {
+        static const QRegularExpression figure(QStringLiteral(R"( \d[\d.,:]*)"));
+        return result.id + findingText(result).english().remove(figure);
+    };
+    for (const procedure::CheckResult& result : fresh) {
+        // Any other warning is asked for after this start has been refused.
+        const bool wasAsked =
+            std::ranges::count(plan.warnings, result.id, &procedure::PlanWarning::id) > 0;
+        if (wasAsked && needsAcceptance(result)
+            && std::ranges::count(shown, gist(result), gist) == 0) {
+            return fail(ErrorKind::Precondition, QStringLiteral("warning-changed"),
+                        Text::tr("The checks have found more than you accepted: %1")
+                            .arg(findingText(result)),
+                        Text::tr("Create the plan again"));
+        }
+    }
+    return {};
+}
 
 Admission admissionOf(const procedure::Plan& plan,
                       const std::vector<procedure::CheckResult>& checks,

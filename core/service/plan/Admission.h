@@ -33,6 +33,11 @@ struct Admission {
                                     const std::vector<procedure::CheckResult>& checks = {},
                                     std::optional<simulate::Summary> simulation = {});
 
+/// Fails if a warning that the operator has read and accepted now stands for a further finding.
+[[nodiscard]] Result<void> checkNoFurtherLoss(const procedure::Plan& plan,
+                                              const std::vector<procedure::CheckResult>& shown,
+                                              const std::vector<procedure::CheckResult>& fresh);
+
 /// The whole admission, with a simulation of about a second. Blocking; for a pool thread.
 [[nodiscard]] Result<Admission> admit(const procedure::Plan& plan,
                                       const std::vector<procedure::CheckResult>& checks,

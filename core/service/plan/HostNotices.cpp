@@ -11,9 +11,9 @@ namespace quorate::service {
 namespace {
 
 // From resources/standard/package.yaml and core/system/HostChecks.cpp.
-const QStringList kNoticeChecks{
-    QStringLiteral("way-back"), QStringLiteral("held-packages"), QStringLiteral("packages-behind"),
-    QStringLiteral("automatic-updates"), QStringLiteral("ignored-hooks")};
+const QStringList kNoticeChecks{QStringLiteral("held-packages"), QStringLiteral("packages-behind"),
+                                QStringLiteral("automatic-updates"),
+                                QStringLiteral("ignored-hooks")};
 
 /// The IDs of the definition's checks whose findings must be accepted.
 QStringList warningChecksOf(ClusterService& cluster)

@@ -35,6 +35,22 @@ Error notOffered(run::RunCommand command)
         Text::tr("Check the run's status to see the available commands"));
 }
 
+/// A step that would give up data asks first whether that was accepted (`was_accepted`).
+Act withAcceptedChecks(Act act, const run::RunState& state, const std::optional<NodeId>& node)
+{
+    QStringList ids(state.acceptedWarnings.begin(), state.acceptedWarnings.end());
+    for (const run::OverrideView& given : state.watch.overrides) {
+        if (!given.node || given.node == node) {
+            ids.append(given.check);
+        }
+    }
+    auto* command = std::get_if<act::Command>(&act);
+    if (command != nullptr && command->run.text.contains(u"accepted_checks")) {
+        command->variables[QStringLiteral("accepted_checks")] = ids.join(u' ');
+    }
+    return act;
+}
+
 /// Whether the event has left the run in the same step and phase, and no person waits to see it.
 bool isRoutine(const run::EventBody& event, const run::RunState& before, const run::RunState& after)
 {
@@ -138,6 +154,9 @@ Result<void> Runner::load(run::ReplayCache* cache)
                                         : run::replay(m_plan, m_state.id, *records);
     if (!state) {
         return fail(std::move(state).error());
+    }
+    if (auto loaded = m_secrets.load(); !loaded) {
+        return loaded;
     }
     m_lastRecord = records->back();
     m_loaded = true;
@@ -269,6 +288,7 @@ run::RunView Runner::view() const
 {
     run::RunView view = run::viewOf(m_plan, m_state, m_clock.now());
     view.planHash = m_planHash;
+    m_secrets.revealIn(view);
     if (!run::isEnded(view.phase) && !m_clients->pending().spans.empty()) {
         view.probe.add(m_clients->pending());
         run::noteUnserved(view, m_plan, m_state, m_clock.now());
@@ -279,13 +299,17 @@ run::RunView Runner::view() const
 /// True if the event was accepted and, where required, recorded.
 bool Runner::feed(run::EventBody body)
 {
-    const run::RunEvent happened{m_clock.now(), std::move(body), {}};
+    run::RunEvent happened{m_clock.now(), std::move(body), {}};
+    const Result<void> hidden = m_secrets.hideIn(happened);
+    if (!hidden) {
+        noteJournalError(hidden.error());
+    }
     run::Transition transition = run::step(m_plan, m_state, happened);
     if ((transition.state.phase != m_state.phase || transition.state.isHandedOver)
         && recordLastSamples(happened.at)) {
         transition = run::step(m_plan, m_state, happened);
     }
-    if (transition.record && !record(transition)) {
+    if (!hidden || (transition.record && !record(transition))) {
         const run::RunEvent failed{happened.at, run::event::JournalFailed{*m_journalError}, {}};
         m_state = run::step(m_plan, std::move(m_state), failed).state;
         report();
@@ -336,14 +360,19 @@ bool Runner::record(const run::Transition& transition)
     std::vector<run::JournalRecord> records =
         run::recordsFor(last, *transition.record, transition.effects);
     if (Result<void> written = m_journal.append(m_state.id, records); !written) {
-        m_journalError = std::move(written).error().withContext(
-            Text::tr("writing the journal of run %1").arg(m_state.id.value));
-        log::failure(*m_journalError);
+        noteJournalError(std::move(written).error());
         return false;
     }
     m_journalError.reset();
     m_lastRecord = std::move(records.back());
     return true;
+}
+
+void Runner::noteJournalError(Error error)
+{
+    m_journalError = std::move(error).withContext(
+        Text::tr("writing the journal of run %1").arg(m_state.id.value));
+    log::failure(*m_journalError);
 }
 
 /// Each report makes a view of all steps, and a large cluster has thousands.
@@ -475,11 +504,14 @@ void Runner::send(const run::effect::Perform& effect)
     const auto* staging = std::get_if<act::StagePackage>(&effect.act);
     if (staging == nullptr || !m_package || !effect.target.node) {
         // Stopping the runner does not stop the act: it continues and is found again on resume.
-        whenAnswered(
-            m_platform.perform(effect.target, effect.act, platform::IdempotencyKey{effect.key},
-                               m_platform.capabilities().canStop(effect.act) ? std::stop_token()
-                                                                             : m_stop.get_token()),
-            report);
+        whenAnswered(m_platform.perform(effect.target,
+                                        withAcceptedChecks(m_secrets.revealed(effect.act), m_state,
+                                                           effect.target.node),
+                                        platform::IdempotencyKey{effect.key},
+                                        m_platform.capabilities().canStop(effect.act)
+                                            ? std::stop_token()
+                                            : m_stop.get_token()),
+                     report);
         return;
     }
     // Staging is not a node operation. Once it ends, the node itself reports the package as
@@ -504,7 +536,7 @@ void Runner::start(const run::effect::Follow& effect)
 void Runner::start(const run::effect::Probe& effect)
 {
     later(effect.after, [this, effect] {
-        whenAnswered(m_platform.probe(effect.target, effect.act,
+        whenAnswered(m_platform.probe(effect.target, m_secrets.revealed(effect.act),
                                       platform::IdempotencyKey{effect.key}, effect.before,
                                       m_stop.get_token()),
                      [this, serial = effect.serial](Result<ProbeOutcome> answer) {

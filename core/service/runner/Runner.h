@@ -7,6 +7,7 @@
 #include "core/run/Journal.h"
 #include "core/run/Machine.h"
 #include "core/run/Replay.h"
+#include "core/run/RunSecrets.h"
 #include "core/service/runner/Survey.h"
 
 #include <QObject>
@@ -105,6 +106,7 @@ private:
     [[nodiscard]] Result<void> takeUp(run::RunCommand command, const QString& by,
                                       const std::optional<QString>& value);
     bool record(const run::Transition& transition);
+    void noteJournalError(Error error);
     void startEffects(const std::vector<run::Effect>& effects);
     void start(const run::effect::LookNow& effect);
     void start(const run::effect::Perform& effect);
@@ -148,6 +150,7 @@ private:
     procedure::Plan m_plan;
     QString m_planHash;
     run::RunState m_state;
+    run::RunSecrets m_secrets{m_journal, m_plan, m_state};
     std::optional<run::JournalRecord> m_lastRecord;
     std::optional<Error> m_journalError;
     std::optional<Wish> m_wish;

@@ -12,8 +12,9 @@
 namespace quorate::service {
 namespace {
 
+/// With its secrets. `shown` gets it without them.
 Async<QString> outputOfJob(ClusterService& cluster, const procedure::PlanStep& step,
-                           const QString& key)
+                           const QString& key, const std::shared_ptr<QString>& shown)
 {
     const ActTarget target{step.node};
     const auto status =
@@ -23,7 +24,10 @@ Async<QString> outputOfJob(ClusterService& cluster, const procedure::PlanStep& s
                                ? alive->platform().follow(target, OperationId{key}, {})
                                : ready<OperationStatus>(fail(cancelledError()));
                 });
-    return andThen(status, [](const OperationStatus& job) { return Result<QString>(job.output); });
+    return andThen(status, [shown](const OperationStatus& job) -> Result<QString> {
+        *shown = job.output;
+        return job.unfiltered.isEmpty() ? job.output : job.unfiltered;
+    });
 }
 
 Error backupNotOnHost()
@@ -108,12 +112,13 @@ Async<Salvage> salvage(ClusterService& cluster, const procedure::Plan& made,
         }
         const NodeId node = step.node.value_or(plan->order.front());
         const bool isJob = hasKey && commandIn(step.act) != nullptr && commandIn(step.act)->isJob;
+        const auto shown = std::make_shared<QString>();
         const Resolver<bool> out;
         deliver(
             !isJob     ? ready<QString>(fail(backupNotOnHost()))
             : isBackup ? backupOfJob(cluster, *plan, node, state.jobKeys.at(step.id),
                                      state.steps[at].startedAt.value_or(plan->plannedAt), stop)
-                       : outputOfJob(cluster, step, state.jobKeys.at(step.id)),
+                       : outputOfJob(cluster, step, state.jobKeys.at(step.id), shown),
             &cluster, [=, current = state.current](const Result<QString>& answer) {
                 if (isBackup) {
                     gathered->backups[step.id] = backupWhereabouts(answer, node);
@@ -123,6 +128,9 @@ Async<Salvage> salvage(ClusterService& cluster, const procedure::Plan& made,
                 } else if (const auto value =
                                run::valueIn(*plan, step, answer.value_or(QString()))) {
                     gathered->values[step.id] = *value;
+                    if (run::valueIn(*plan, step, *shown) != value) {
+                        gathered->secrets.insert(step.id);
+                    }
                 } else if (isNeededFromAll(*plan, current, step.data.capture)) {
                     out.resolve(fail(
                         ErrorKind::Precondition, QStringLiteral("value-lost"),

@@ -13,6 +13,7 @@ struct Salvage {
     std::map<StepId, QString> values{};
     std::map<StepId, Text> backups{}; ///< where each one is now
     std::set<StepId> downloaded{};
+    std::set<StepId> secrets{}; ///< among `values`
 };
 
 /// Adds what `found` lacks: it reads the captured values from the hosts' jobs, and downloads the

@@ -205,6 +205,7 @@ private:
             lineage.notes.append(whereabouts);
         }
         m_inherited.values = m_salvage.values;
+        m_inherited.secrets = m_salvage.secrets;
         m_inherited.results = m_salvage.backups;
         StartRequest request;
         request.plan = m_offer.plan;

@@ -110,8 +110,8 @@ Consents consentsFor(const procedure::Plan& plan, const Admission& admission,
             out.outage = each.text;
         } else if (isCovered(each.id, plan, circumstances)) {
             out.covered.push_back(each.id);
-        } else if (each.kind == Consent::Kind::Warning
-                   || circumstances.channel == Channel::Window) { // a script is only told
+        } else if (each.kind == Consent::Kind::Warning || each.id == u"snapshot-taken"
+                   || circumstances.channel == Channel::Window) { // else a script is only told
             out.warnings.push_back(each);
         }
     }

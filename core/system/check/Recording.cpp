@@ -203,7 +203,7 @@ Result<QByteArray> recordingText(const Recording& recording)
     }
     if (text.size() > kRecordingBytesMax) {
         return fail(ErrorKind::Validation, word("bad-recording"),
-                    Text::tr("The recording would exceed %1").arg(toBytesText(kRecordingBytesMax)),
+                    Text::tr("The recording would exceed %1").arg(toLimitText(kRecordingBytesMax)),
                     Text::tr("Make the commands print only what the jq programs need"));
     }
     return text;

@@ -5,10 +5,6 @@
 
 namespace quorate::systems::check {
 
-/// Replaces private keys and whatever is labelled as a password or token. Unlike the
-/// log's redaction, it keeps JSON valid and other lines intact, because jq still has to read them.
-[[nodiscard]] QString redactedText(QString text);
-
 /// Removes the secrets whose values are known.
 using HideSecrets = std::function<QString(const QString&)>;
 

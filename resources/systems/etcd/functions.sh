@@ -214,6 +214,32 @@ check_v2_data() (
   esac
 )
 
+# No snapshot contains v2 keys. Without the v2 API, the response is 404.
+check_v2_keys_readable() {
+  case $(etcd_http /v2/keys -o /dev/null -w '%{http_code}' || true) in
+    200 | 404) ;;
+    401) die "etcd's v2 keys need a password, so they cannot be saved beside the snapshot." ;;
+    *) etcd_unanswered "etcd did not say whether it holds v2 keys." ;;
+  esac
+}
+
+# A snapshot is worth having whatever becomes of this.
+save_v2_keys() (
+  folder=$QUORATE_DIR/v2-keys q_request_seconds=300
+  file=$folder/${unit:-etcd}-$(date -u +%Y%m%dT%H%M%SZ).json new=$backup.v2
+  umask 077
+  trap 'rm -f "$new"' EXIT
+  status=$(etcd_http '/v2/keys?recursive=true' -o "$new" -w '%{http_code}') || status=failed
+  [ "$status" != 404 ] && { [ "$status" != 200 ] || grep -q '"nodes"' "$new"; } || exit 0
+  mkdir -p "$folder" || exit
+  sentence="etcd's last snapshot lacks any v2 keys, which could not be read. Save them, and then delete $folder."
+  if [ "$status" = 200 ] && sync "$new" && mv "$new" "$file"; then
+    sentence="etcd's snapshots lack its v2 keys. Keep the files in $folder with them, and then delete that folder."
+  fi
+  cleanup_task "$folder" "$sentence"
+  echo "$sentence"
+)
+
 upgrade_is_supported() (
   ! is_occasion roll-back || not_applicable
   running=$(etcd_field version) || etcd_unanswered "etcd did not report its version."

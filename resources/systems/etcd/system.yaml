@@ -158,6 +158,12 @@ preflight:
     run: bytes=$(etcd_field dbSize) || etcd_unanswered "etcd did not report its size."; need_space "$QUORATE_DIR" "$bytes"
     cure: Free some disk space on the node.
     before: [take-backup]
+  v2-data:
+    title: Any v2 keys can be saved beside the snapshot
+    run: check_v2_keys_readable
+    cure: Copy them first, for example with "etcdctl backup" of etcd 3.4 or 3.5.
+    before: [take-backup]
+    severity: warning
   defragment-space:
     title: There is space for a copy of the database
     run: bytes=$(etcd_field dbSizeInUse) && etcd_read_process || etcd_unanswered "etcd did not report its size."; need_space "$data_dir" "$bytes"
@@ -225,6 +231,7 @@ actions:
     run: |
       etcd_data_agrees || [ $? != 1 ] # a backup is never refused for want of a comparison
       etcd_snapshot_save "$backup"
+      save_v2_keys
     check: test -s "$backup"
     backup: etcd-snapshot.db
     takes-node-away: false

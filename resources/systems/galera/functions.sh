@@ -64,6 +64,7 @@ start_command() (
 # start would get.
 read_options() {
   [ "$kind" != arbiter ] || not_applicable
+  # shellcheck disable=SC2034 # so that the library reads the unit again
   unit_text=''
   unit_read_user
   read_once 'server arguments defaults options' examine_options "$unit"
@@ -308,14 +309,39 @@ keep_joiner_data() (
     echo "An incremental transfer is enough, so nothing is overwritten."
     exit
   fi
-  copy=$data.before-$(echo "${position%% *}" | sed 's/-.*:/-/')
-  if [ -d "$copy" ]; then
-    echo "The data is already kept in $copy."
-  elif reason=$(need_room_to_keep "$data" 2>&1); then
-    keep_by_copying "$data" "$copy"
-  else
+  suffix=before-$(echo "${position%% *}" | sed 's/-.*:/-/')
+  if [ -d "$data.$suffix" ]; then
+    echo "The data is already kept in $data.$suffix."
+  elif reason=$(need_room_for_data 2>&1); then
+    data_folders | while read -r folder; do
+      [ -d "$folder.$suffix" ] || keep_by_copying "$folder" "$folder.$suffix" || exit
+    done
+  elif was_accepted keep-data; then
     echo "A full transfer will overwrite the data, and no copy is kept. $reason"
+  else
+    die "There is no room to keep the data that a full transfer will overwrite. $reason" \
+      "Free some space and retry, or skip this step to do without a copy."
   fi
+)
+
+# Prints the folders that a full transfer overwrites. $data comes last, because its copy marks them all as kept.
+data_folders() (
+  for name in innodb-data-home-dir innodb-log-group-home-dir innodb-undo-directory aria-log-dir-path; do
+    folder=$(disk_option "$name")
+    [ -z "$folder" ] || (cd "$data" && realpath -qe "$folder") || true
+  done | sort -u | while read -r folder; do
+    case $folder/ in "$data"/*) ;; *) printf '%s\n' "$folder" ;; esac
+  done
+  printf '%s\n' "$data"
+)
+
+# Fails with the reason if there is no room for a copy of them.
+need_room_for_data() (
+  folders=$(data_folders)
+  IFS='
+'
+  # shellcheck disable=SC2086 # one folder a line
+  need_room_to_keep $folders
 )
 
 # A joiner that has failed never joins, however long the run waits.
@@ -332,6 +358,6 @@ check_room_to_keep() (
   read_options
   data=$(data_folder) || exit
   [ -d "$data" ] || not_applicable
-  reason=$(need_room_to_keep "$data" 2>&1) ||
+  reason=$(need_room_for_data 2>&1) ||
     die "If this server needs a full transfer, its data is overwritten and no copy is kept. $reason"
 )

@@ -123,7 +123,7 @@ preflight:
     run: check_room_to_keep
     cure: Free some disk space, or copy the data folder elsewhere first.
     before: [keep-data]
-    severity: info
+    severity: warning
   no-primary:
     title: The cluster has no primary component
     run: no_primary

@@ -290,11 +290,27 @@ proxy_serves() {
   proxy_failures "$(proxy_state)"
 }
 
-# nginx may be a backend of a stopped HAProxy.
+# A host may run further proxies, and nginx may be a backend of a stopped HAProxy. Only discovery, which may not know
+# the port, and a container, whose port may be forwarded, go by the name.
 proxy_find() {
+  if [ -z "$unit" ] && [ -n "${port-}" ]; then
+    ! proxy_find_listener || return 0
+    case ${installed_by-} in '' | container) ;; *) return 1 ;; esac
+  fi
   process_find haproxy ||
     { { [ -n "$unit" ] || ! systemctl -q is-enabled haproxy 2>/dev/null; } && process_find nginx; }
 }
+
+proxy_find_listener() (
+  # shellcheck disable=SC2086 # numbers
+  sockets=$(ss -Hltnp | grep -E ":($(printf '%s|' $port)none) ") || exit
+  for master in $(process_list haproxy) $(process_list nginx); do
+    for pid in $(process_tree "$master"); do
+      case $sockets in *"pid=$pid,"*) echo "$master" && exit ;; esac
+    done
+  done
+  false
+)
 
 # PID. Prints NAME=VALUE lines for discovery.
 proxy_facts() (
@@ -469,6 +485,27 @@ haproxy_certificates() {
       done
     done
 }
+
+# Each reload starts new workers, so the youngest tells when the files were loaded. A check script is no worker.
+proxy_check_loaded() (
+  pid=$(if [ -n "$unit" ]; then service_pid; else proxy_find; fi) || not_applicable
+  [ "$installed_by" != container ] || not_applicable
+  started=$(for each in "$pid" $(process_children "$pid"); do cat "/proc/$each/stat" 2>/dev/null || true; done |
+    awk 'NR == 1 { name = $2 } $2 == name { print $22 }' | sort -n | tail -n 1)
+  { [ -n "$started" ] && read -r uptime _ </proc/uptime; } || fail_unknown "The proxy's workers could not be read."
+  case ${program##*/} in
+    nginx*)
+      file=$(nginx_file)
+      observe run_trusted "$program" -qT ${file:+-c "$file"} | sed -n 's/^# configuration file \(.*\):$/\1/p'
+      ;;
+    *)
+      haproxy_files | while read -r path; do
+        if [ -d "$path" ]; then printf '%s\n' "$path"/*.cfg; else printf '%s\n' "$path"; fi
+      done
+      haproxy_named_files
+      ;;
+  esac | need_loaded $((${uptime%.*} - started / 100))
+)
 
 # After a failed reload, both proxies go on with their old workers. HAProxy reloads by running the program on disk.
 proxy_reload() (

@@ -191,6 +191,12 @@ preflight:
       case $nodes in *' '*' '*) die "With more than two nodes, VRRP chooses the new owner by priority." ;; esac
     cure: Choose the standby of a pair, or leave the choice empty.
     before: [name-member]
+  pending-edits:
+    title: A reload changes only the certificates
+    run: proxy_check_loaded
+    cure: Review those edits, and reload the service or undo them.
+    before: [replace-certificates]
+    severity: warning
   proxy-tools:
     title: The tools for the handover are installed
     run: need_tools curl ip ss timeout

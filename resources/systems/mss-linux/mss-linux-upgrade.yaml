@@ -26,7 +26,7 @@ checks:
   - standard
   - quorum-margin
   - odd-voters
-  - {id: snapshot-taken, severity: info, cure: "Take snapshots of all nodes at the same moment, best while all are off. They are the only way to roll back."}
+  - {id: snapshot-taken, cure: "Take snapshots of all nodes at the same moment, best while all are off. They are the only way to roll back."}
   - {id: disk-free, parameters: {bytes-min: 200000000, package-copies: 2}}
 
 steps:

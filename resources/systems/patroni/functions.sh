@@ -63,6 +63,21 @@ patroni_store_name() {
   done
 }
 
+# Of Consul's agents, only a server has the files of Raft open. Asking it would need a token.
+patroni_check_other_store() (
+  unit=''
+  case $dcs in
+    consul)
+      pid=$(process_find consul) || exit 0
+      files=$(find "/proc/$pid/fd" -mindepth 1 -printf '%l\n' 2>/dev/null) || true
+      case $files in '' | */raft/*) ;; *) exit 0 ;; esac
+      ;;
+    zookeeper | exhibitor) (set +f && grep -qsa 'quorum[.]QuorumPeerMain' /proc/[0-9]*/cmdline) || exit 0 ;;
+    *) not_applicable ;;
+  esac
+  die "This host runs a member of $dcs, without which Patroni may demote the primary."
+)
+
 # Prints the URL and files with which the REST API answers, or else the likeliest ones.
 patroni_connect() (
   patroni_lookup_file restapi.certfile && served=$option
@@ -788,6 +803,14 @@ patroni_reload() (
   ! pid=$(process_find patroni patroni.py) || kill -HUP "$pid"
 )
 
+# Patroni reloads PostgreSQL whenever it reloads itself, and writes postgresql.conf anew.
+patroni_check_loaded() {
+  seconds=$(postgres_rows "select round(extract(epoch from now() - pg_conf_load_time()))::text") || exit
+  files=$(postgres_rows "select sourcefile from pg_file_settings where sourcefile <> current_setting('config_file')
+    union select current_setting('hba_file') union select current_setting('ident_file')") || exit
+  printf '%s\n' "$config_file" "$files" | need_loaded "$seconds"
+}
+
 patroni_responds() { patroni_api -o /dev/null --url "$endpoint/liveness"; }
 postgres_responds() (patroni_read && postgres_query 'select 1')
 patroni_store_responds() (patroni_voters "$etcd_endpoint")
@@ -924,6 +947,7 @@ patroni_move_data_aside() {
   postgres_folders | tac | while read -r place; do
     keep_by_moving "$place" "$place.$kept" || exit
   done
+  postgres_relink "$(realpath -m "$data").$kept" "$kept"
   service_enqueue start
 }
 
@@ -970,6 +994,7 @@ patroni_reinitialise() (
   can_keep=$?
   set -e
   [ "$can_keep" -le 1 ] || exit "$can_keep"
+  [ "$can_keep" = 0 ] || was_accepted keep-data || die "That was not accepted, so the data was left alone."
   if [ "$can_keep" = 0 ] && [ -d "$data" ]; then
     patroni_move_data_aside
   else
@@ -1057,6 +1082,15 @@ postgres_checkpoint() (
   else
     echo "No checkpoint could be made, so the shutdown may take longer."
   fi
+)
+
+# The checkpoint may take minutes, in which a backup may begin that the checks have not seen.
+postgres_prepare_stop() (
+  before=0 after=0
+  (postgres_check_if_up postgres_check_backups) >/dev/null 2>&1 || before=$?
+  postgres_checkpoint
+  said=$(postgres_check_if_up postgres_check_backups 2>&1) || after=$?
+  [ "$before" != 0 ] || [ "$after" != 1 ] || die "$said It began after the checks, so nothing was stopped."
 )
 
 # SECONDS. Fails, and names the oldest, if clients have had transactions open for longer.

@@ -338,6 +338,12 @@ preflight:
     guards: loss
     cure: Repair archive_command, or wait until the archive has caught up. PostgreSQL's log has its errors.
     before: [restart, hand-over]
+  other-store:
+    title: No member of Consul or ZooKeeper goes down with the host
+    run: patroni_check_other_store
+    cure: Quorate cannot verify that store's quorum. Make sure that its other members are healthy.
+    before: [reboot]
+    severity: warning
   suspended:
     title: No process of PostgreSQL is suspended
     run: patroni_needs_database; postgres_check_suspended
@@ -379,9 +385,20 @@ preflight:
   keep-data:
     title: The replica's present data can be kept
     run: patroni_check_keep
-    cure: If you may need it, free some disk space or copy it elsewhere first.
+    cure: Free some disk space. If you do not need the data, or have copied it elsewhere, override this check.
     before: [reinitialise]
-    severity: info
+  pending-edits:
+    title: A reload changes only the certificates
+    run: postgres_check_if_up patroni_check_loaded
+    cure: Review those edits, and reload the service or undo them.
+    before: [replace-certificates]
+    severity: warning
+  rewound-data:
+    title: Commits that only a former primary has can be kept
+    run: patroni_check_rewind
+    cure: Free some disk space, or copy the data folder elsewhere first.
+    before: [start-stopped]
+    severity: warning
   log-folder:
     title: The write-ahead log stays in its folder
     run: patroni_check_log_link
@@ -550,7 +567,7 @@ recovery:
     if: [stopped, owner-ready]
     urgent: true
   - title: Start Patroni on {nodes}
-    text: This is safe for a replica. If the node was the primary, it rejoins as a replica, and writes that only it has are lost.
+    text: This is safe for a replica. If the node was the primary, it rejoins as a replica, and writes that only it has are kept in a copy of its data.
     when: [stopped]
     procedure: patroni-start
   - title: Stop the primary that does not hold the leader lock
@@ -654,9 +671,9 @@ actions:
 
   start-stopped:
     run: |
-      for name in $(patroni_store_unit) "$unit"; do
-        service_enqueue start "$name"
-      done
+      for name in $(patroni_store_unit); do service_enqueue start "$name"; done
+      patroni_keep_before_rewind
+      service_enqueue start "$unit"
     check: service_stays_up $(patroni_store_unit) "$unit"
 
   # It is not ready, so the cluster loses nothing that a quorum check would count.
@@ -687,8 +704,8 @@ actions:
   reinitialise:
     title: Reinitialise the replica
     destroys: >-
-      The database on {node} is replaced with a copy of the primary's, so changes that exist only there leave the cluster. Unless a
-      check says otherwise, the present data is kept beside its folder.
+      The database on {node} is replaced with a copy of the primary's, so changes that exist only there leave the cluster. Unless you
+      override keep-data, the present data is kept beside its folder.
     repairs: [postgresql-configuration, recovery-flags, database-tools, long-transactions, archiver, space]
     run: patroni_reinitialise
     check: patroni_check_streaming
@@ -745,7 +762,7 @@ actions:
   major-undo-primary: {run: major_undo_primary, takes-node-away: false, repeatable: true}
   major-rejoin: {run: major_rejoin, takes-node-away: false, repeatable: true, parallel: true}
   major-undo-pause: {run: major_undo_pause, takes-node-away: false, repeatable: true}
-  major-rebuild-kept: {run: major_rebuild new, check: patroni_check_streaming, check-timeout: 30 min, takes-node-away: false, repeatable: true}
+  major-rebuild-kept: {run: major_rebuild new finish, check: patroni_check_streaming, check-timeout: 30 min, takes-node-away: false, repeatable: true}
   major-promote: {run: major_promote, takes-node-away: false, repeatable: true}
   major-delete-old: {run: major_delete_old, takes-node-away: false, repeatable: true, parallel: true}
   major-abandon: {run: major_abandon, repeatable: true, parallel: true}
@@ -798,4 +815,4 @@ procedures:
     title: Switch over to another primary
     users: {impact: "The clients of the primary are disconnected, and writes fail for a few seconds."}
   start:
-    undo: A former primary is rewound when it rejoins, and writes that only it has are lost. Copy its data folder first if you need them.
+    undo: A former primary is rewound when it rejoins. If it has commits that the new primary lacks, its data is first copied beside its folder.

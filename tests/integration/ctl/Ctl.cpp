@@ -118,6 +118,7 @@ QStringList Ctl::upgradeArguments(const QString& plan)
             QStringLiteral("--yes"),
             QStringLiteral("--accept"),
             QStringLiteral("users-cut-off"),
+            QStringLiteral("--accept=snapshot-taken"),
             QStringLiteral("--accept"),
             QStringLiteral("no-spare-voter")};
 }

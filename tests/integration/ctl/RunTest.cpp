@@ -203,15 +203,18 @@ TEST(CtlPlan, forTheRemainingNodesSaysToKeepTheFirstSnapshots)
     EXPECT_TRUE(ctl.heard().contains("Keep the snapshots"));
 }
 
-TEST(CtlUpgrade, warnsUnlessSnapshotsAreConfirmed)
+TEST(CtlUpgrade, isRefusedUnlessSnapshotsAreConfirmed)
 {
     PracticeCluster cluster(QStringLiteral("mss"), 3, kSpeed);
     Ctl ctl(cluster);
-    // The other warnings are not accepted, so no run starts.
     const QStringList upgrade{QStringLiteral("upgrade"), QStringLiteral("--yes"),
                               QStringLiteral("--plan"),
                               ctl.plan(cluster.package(QStringLiteral("14.2.0")))};
-    EXPECT_TRUE(ctl.run(upgrade).errors.contains("you have not confirmed"));
+    const Said refused = ctl.run(upgrade
+                                 + QStringList{QStringLiteral("--accept=users-cut-off"),
+                                               QStringLiteral("--accept=no-spare-voter")});
+    EXPECT_EQ(refused.error(), QStringLiteral("warnings-not-accepted"));
+    EXPECT_TRUE(refused.errors.contains("you have not confirmed"));
     const Said confirmed =
         ctl.run(upgrade + QStringList{QStringLiteral("--accept=snapshot-taken")});
     EXPECT_EQ(confirmed.error(), QStringLiteral("warnings-not-accepted"));

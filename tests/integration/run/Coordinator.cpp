@@ -103,6 +103,7 @@ private:
         for (const procedure::PlanWarning& warning : plan->warnings) {
             request.acceptedWarnings.push_back(warning.id);
         }
+        request.acceptedWarnings.push_back(QStringLiteral("snapshot-taken"));
         request.plan = *std::move(plan);
         request.consented = true;
         request.startedBy = m_services.userName();

@@ -35,6 +35,14 @@ public:
     {
         return m_inner.read(run);
     }
+    [[nodiscard]] Result<void> keepSecrets(const RunId& run, const QStringList& all) override
+    {
+        return m_inner.keepSecrets(run, all);
+    }
+    [[nodiscard]] Result<QStringList> secrets(const RunId& run) override
+    {
+        return m_inner.secrets(run);
+    }
 
 private:
     /// Empty: nobody dies here.

@@ -551,7 +551,7 @@ TEST_F(Needs, ANodeThatARunTookOutIsOneOnceTheRunHasEndedWithoutIt)
     EXPECT_EQ(outagesOf(kept).at(0).plannedBy, QString());
 }
 
-TEST_F(Needs, ANodeThatIsDownWhileNoOtherMayFailIsOneAfterAMinute)
+TEST_F(Needs, ANodeThatIsDownIsOneAfterAMinute)
 {
     watchNodes();
     see(threeNodes());
@@ -572,7 +572,11 @@ TEST_F(Needs, ANodeThatIsDownWhileNoOtherMayFailIsOneAfterAMinute)
     five.push_back({.name = text("node-5")});
     see(five);
     see(five, Seconds(90));
-    EXPECT_TRUE(attention.needs().empty()) << "another one may fail";
+    ASSERT_EQ(attention.needs().size(), 1U) << "in production, also if another one may fail";
+    EXPECT_EQ(attention.needs()[0].text, text("The cluster can still survive another failure."));
+    ClusterStatus status = *clusters.at(0).status();
+    status.identity.environment = Environment::Test;
+    EXPECT_TRUE(nodeNeeds(status, *timeline, clock.now()).empty());
 }
 
 TEST_F(Needs, VersionsThatAnEndedRunLeftMixedAreOne)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What others named or wrote: files that are opened, texts that are shown.
+#include "core/base/NewFile.h"
 #include "core/base/PlainFile.h"
 #include "core/base/VisibleText.h"
 #include "tests/support/TempDir.h"
@@ -48,13 +49,13 @@ TEST(PlainFile, IsWrittenOnlyWhereNothingElseIs)
     const QString fifo = folder.path(text("fifo"));
     ASSERT_EQ(::mkfifo(QFile::encodeName(fifo).constData(), 0600), 0);
     for (const QString& path : {fifo, folder.path(), text("/dev/full")}) {
-        const auto saved = savePlainFile(path, "text", "not-saved");
+        const auto saved = saveFile(path, "text", Readers::Owner, "not-saved");
         ASSERT_FALSE(saved) << path.toStdString();
         EXPECT_EQ(saved.error().code, text("not-saved"));
         EXPECT_FALSE(QFileInfo(path).isFile()) << "it was replaced";
     }
     const QString path = folder.write(text("f"), "before");
-    ASSERT_TRUE(savePlainFile(path, "after"));
+    ASSERT_TRUE(saveFile(path, "after"));
     EXPECT_EQ(readPlainFile(path, 10).value(), QByteArray("after"));
 }
 #endif

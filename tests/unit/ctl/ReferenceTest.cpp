@@ -3,6 +3,7 @@
 //     QUORATE_REWRITE=1 build/dev/tests/ctl_unit --gtest_filter='Reference.*'
 #include "app/quoratectl/Help.h"
 #include "app/quoratectl/commands/task/TaskCommands.h"
+#include "core/base/NewFile.h"
 #include "core/domain/Hooks.h"
 #include "core/system/Folders.h"
 #include "core/system/HostChecks.h"
@@ -313,7 +314,7 @@ void expectCurrentPage(const QString& name, const QString& wanted)
 {
     const QString path = test::sourcePath(u"docs/reference/%1.md"_s.arg(name));
     if (qEnvironmentVariableIntValue("QUORATE_REWRITE") == 1 && test::textOfFile(path) != wanted) {
-        ASSERT_TRUE(savePlainFile(path, wanted.toUtf8()));
+        ASSERT_TRUE(saveFile(path, wanted.toUtf8()));
     }
     EXPECT_TRUE(test::textOfFile(path) == wanted)
         << path.toStdString() << " is out of date: run this test with QUORATE_REWRITE=1";

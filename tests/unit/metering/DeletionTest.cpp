@@ -291,8 +291,8 @@ TEST_F(DeletedUsage, IncludesSumsWhichNoImportRestores)
 {
     const QByteArray file = row("a,CAD", "03") + row("b,Sim", "03") + row("c,CAD", "20");
     table(file);
-    ASSERT_TRUE(usage->setKeptDays(1));
     const qint64 now = kFirstOfJune + 15 * metering::kDayMs;
+    ASSERT_TRUE(usage->reduce(now) && usage->setKeptDays(1)); // every command notes the clock
     EXPECT_EQ(usage->reduce(now)->sessions, 2);
     const auto risks = deletionRisks(load(), {}, text("CAD"), text("CAD"), {}, true);
     EXPECT_TRUE(
@@ -304,6 +304,29 @@ TEST_F(DeletedUsage, IncludesSumsWhichNoImportRestores)
     EXPECT_EQ(load().sums().at(0).peak, 1);
     EXPECT_EQ(table(file).added.old.left, 0);
     EXPECT_TRUE(load().isGap(kFirstOfJune, kFirstOfJune + 9 * metering::kDayMs, {text("CAD")}));
+}
+
+TEST_F(DeletedUsage, AClockThatIsYearsAheadDeletesNothing)
+{
+    const qint64 now = kFirstOfJune + 9 * metering::kDayMs;
+    table(row("a,CAD", "03"));
+    ASSERT_TRUE(usage->setKeptDays(365) && usage->reduce(now));
+    EXPECT_EQ(usage->reduce(now + 1000 * metering::kDayMs)->sessions, 0);
+    ASSERT_TRUE(usage->reduce(now));
+    EXPECT_EQ(table(row("b,CAD", "08"), "next.csv").added.late, 0);
+    EXPECT_NE(rows().find("a@"), std::string::npos);
+}
+
+TEST_F(DeletedUsage, AStoreThatAWrongClockHasBlockedTakesUsageAgain)
+{
+    const qint64 now = kFirstOfJune + 9 * metering::kDayMs;
+    table(row("a,CAD", "03"));
+    ASSERT_TRUE(usage->setKeptDays(1) && usage->reduce(now)
+                && usage->reduce(now + 7 * metering::kDayMs));
+    sql("UPDATE meter_facts SET value = 1800000000000 WHERE name = 'sums-until'");
+    ASSERT_TRUE(usage->setKeptDays(365) && usage->reduce(now));
+    EXPECT_EQ(table(row("b,CAD", "08"), "next.csv").added.late, 0);
+    EXPECT_EQ(table(row("a,CAD", "03")).added.late, 1) << "it is in the sums";
 }
 
 TEST_F(DeletedUsage, EndsTheUndoOfAnImportAndSparesClusters)

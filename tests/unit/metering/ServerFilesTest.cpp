@@ -277,6 +277,7 @@ TEST_F(ServerFiles, LogsAreDatedByAllThatTheySay)
 TEST_F(ServerFiles, RetentionAlsoDeletesTheNamesInMarks)
 {
     take(listAt("09:00", feature("Mesh", 5, 1) + kIda) + listAt("10:00", feature("Mesh", 5, 0)));
+    ASSERT_TRUE(usage->reduce(1'720'000'000'000)); // every command notes the clock
     ASSERT_TRUE(usage->setKeptDays(1) && usage->reduce(1'720'000'000'000));
     EXPECT_EQ(take(listAt("09:00", feature("Mesh", 5, 1) + kIda)).added.late, 1);
     const metering::Names names = usage->names().value();

@@ -213,6 +213,23 @@ TEST_F(TableFiles, RefuseALineThatIsTooLong)
     EXPECT_EQ(rows(), "");
 }
 
+TEST_F(TableFiles, RefuseWhatExpandsAsNoRealUsageDoes)
+{
+    for (const QByteArray& bytes :
+         {gzipOf(kOneRow + QByteArray(17'000'000, '\n')),
+          workbookOf(
+              {QByteArray("<row>                                </row>").repeated(500'000)})}) {
+        EXPECT_TRUE(refusalOf(bytes).contains(text("250 times its size")));
+    }
+}
+
+TEST_F(TableFiles, NameTheLimitOfColumns)
+{
+    const QByteArray more = QByteArray(",x").repeated(1100) + '\n';
+    const QByteArray table = "user,product,start,end" + more + "a,P,2024-06-03,2024-06-04" + more;
+    EXPECT_TRUE(refusalOf(table).contains(text("more than 1000 columns")));
+}
+
 using LoginColumn = test::UsageFixture;
 
 TEST_F(LoginColumn, IsTheStartIfItHoldsTimesAndOtherwiseTheUser)

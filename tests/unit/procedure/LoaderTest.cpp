@@ -243,7 +243,9 @@ TEST(ProcedureLoader, IsBounded)
         return read ? key("accepted") : read.error().message.english();
     };
     EXPECT_EQ(codeOf(QByteArray(300 * 1024, 'a')),
-              key("f.yaml:1:1: the file is larger than 262144 bytes"));
+              key("f.yaml:1:1: the file is larger than 256 KiB"));
+    EXPECT_EQ(codeOf("x: " + QByteArray(250'000, '[')),
+              key("f.yaml:1:1: one value has more than 200000 parts"));
     EXPECT_EQ(codeOf("a: " + QByteArray(40, '[') + QByteArray(40, ']')),
               key("f.yaml:1:19: nested deeper than 16 levels"));
     EXPECT_NE(codeOf("a: " + QByteArray(100'000, '[')), key("accepted"));

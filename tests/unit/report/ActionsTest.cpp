@@ -310,7 +310,8 @@ TEST(ActionsReport, TheEvidenceVerifies)
     const test::TempDir dir;
     const QString path = dir.path(QStringLiteral("evidence.zip"));
     ASSERT_TRUE(writeEvidence(path, input));
-    const auto verdict = verifyEvidence(path, {.program = input.program});
+    const auto verdict = verifyEvidence(
+        path, {.program = input.program, .signers = {*identityOf(input.signer->certificatePem())}});
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->standing(), Standing::Intact) << verdict->sentence().english().toStdString();
 }

@@ -9,6 +9,11 @@
 namespace quorate::report {
 namespace {
 
+EvidenceReader readerOfTheSample()
+{
+    return {.signers = {*identityOf(test::sampleEvidence().signer->certificatePem())}};
+}
+
 class EvidenceTest : public ::testing::Test {
 protected:
     QByteArray written(const EvidenceInput& input)
@@ -37,7 +42,7 @@ protected:
 TEST_F(EvidenceTest, WhatIsWrittenVerifies)
 {
     written(test::sampleEvidence());
-    const auto verdict = verifyEvidence(m_dir.path(kName), {});
+    const auto verdict = verifyEvidence(m_dir.path(kName), readerOfTheSample());
     ASSERT_TRUE(verdict) << describe(verdict.error()).english().toStdString();
     for (const EvidenceCheck& check : verdict->checks) {
         EXPECT_EQ(check.state, CheckState::Passed)
@@ -63,7 +68,8 @@ TEST_F(EvidenceTest, AnUpgradeWithARollbackIsNoSuccess)
             fileOf(zip, detail::kPageName)
                 .contains(hasSucceeded ? "<b>Rolled back</b>" : "<b>Rollback not finished</b>"));
         EXPECT_TRUE(fileOf(zip, detail::kReportName).contains(R"("result": "failed")"));
-        const EvidenceVerdict verdict = verifyEvidence(m_dir.path(kName), {}).value();
+        const EvidenceVerdict verdict =
+            verifyEvidence(m_dir.path(kName), readerOfTheSample()).value();
         EXPECT_EQ(verdict.standing(), Standing::Intact);
         EXPECT_EQ(verdict.result, QStringLiteral("failed"));
     }
@@ -107,7 +113,7 @@ TEST_F(EvidenceTest, WithoutAKeyItSaysSo)
     const QByteArray zip = written(input);
     EXPECT_TRUE(fileOf(zip, detail::kManifestName)
                     .contains("\"signature\": \"none, because there is no keychain\""));
-    const auto verdict = verifyEvidence(m_dir.path(kName), {});
+    const auto verdict = verifyEvidence(m_dir.path(kName), readerOfTheSample());
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->standing(), Standing::Unsigned);
     EXPECT_TRUE(verdict->sentence().english().contains(QStringLiteral("but unsigned")));
@@ -120,7 +126,7 @@ TEST_F(EvidenceTest, RunThatWaitsForAPersonCanBeProvedToo)
     input.plan = run.plan;
     input.journal = run.journal;
     written(input);
-    const auto verdict = verifyEvidence(m_dir.path(kName), {});
+    const auto verdict = verifyEvidence(m_dir.path(kName), readerOfTheSample());
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->standing(), Standing::Intact) << verdict->sentence().english().toStdString();
     EXPECT_EQ(verdict->result, QStringLiteral("paused"));

@@ -59,6 +59,14 @@ EvidenceVerdict judged(const Entries& entries, const EvidenceReader& by = reader
     return verdict ? *verdict : EvidenceVerdict{};
 }
 
+/// By a reader who has been given the fingerprint of whoever has signed it.
+EvidenceVerdict judgedWithItsSigner(Entries entries)
+{
+    EvidenceReader by = reader();
+    by.signers = {*identityOf(contentOf(entries, detail::kSignerName))};
+    return judged(entries, by);
+}
+
 EvidenceVerdict judgedAfter(const std::function<void(Entries&)>& change,
                             const EvidenceReader& by = reader())
 {
@@ -165,11 +173,11 @@ TEST(Tamper, AnotherCertificateIsNotTheManifests)
         QStringLiteral("signature: The certificate does not match the one in the manifest")));
 }
 
-TEST(Tamper, ForgerShowsByFingerprintOnly)
+TEST(Tamper, AKeyThatNobodyKnowsProvesNothing)
 {
     const EvidenceVerdict good = judged(goodEntries());
     const EvidenceVerdict forged = judgedAfter(signAgain);
-    EXPECT_EQ(forged.standing(), Standing::Intact);
+    EXPECT_EQ(forged.standing(), Standing::Unproven);
     EXPECT_EQ(forged.signer, QStringLiteral("CN=Quorate evidence, eve@desk"));
     EXPECT_NE(forged.signerSha256, good.signerSha256);
 }
@@ -343,9 +351,7 @@ TEST(Tamper, PageOfAnotherVersionIsProvedByAKnownSignerOnly)
     };
     const EvidenceVerdict strangers = judgedAfter(reword, earlier);
     EXPECT_EQ(strangers.standing(), Standing::Unproven);
-    EXPECT_TRUE(
-        strangers.sentence().english().contains(QStringLiteral("report.html cannot be verified")))
-        << strangers.sentence().english().toStdString();
+    EXPECT_TRUE(strangers.checks.back().text.english().contains(u"report.html cannot be verified"));
     Entries entries = goodEntries();
     reword(entries);
     earlier.signers.push_back(*identityOf(contentOf(entries, detail::kSignerName)));
@@ -392,7 +398,7 @@ TEST(Tamper, EvidenceOfAnEarlierReleaseStaysIntact)
     for (const char* name : kReleased) {
         Entries entries = releasedEntries(name);
         signAgain(entries);
-        const EvidenceVerdict verdict = judged(entries);
+        const EvidenceVerdict verdict = judgedWithItsSigner(entries);
         EXPECT_EQ(verdict.standing(), Standing::Intact)
             << name << ": " << verdict.sentence().english().toStdString();
         EXPECT_EQ(verdict.checks.size(), 12U) << name;
@@ -459,7 +465,7 @@ TEST(RewordedEvidence, EvidenceOfTheSameVersionInOtherWordsIsIntactButItsWordsAr
         released::archivePage(released::Layout::Second, run, input.plan, input.madeAt, report)
             .toUtf8();
     signAgain(entries);
-    const EvidenceVerdict verdict = judged(entries);
+    const EvidenceVerdict verdict = judgedWithItsSigner(entries);
     EXPECT_EQ(verdict.standing(), Standing::Intact) << verdict.sentence().english().toStdString();
     EXPECT_NE(verdict.checks.back().text, matches);
     // Unlike those of the releases, this report.json says what the current step waits for.

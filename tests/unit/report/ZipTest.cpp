@@ -100,7 +100,7 @@ TEST(Zip, TooManyFilesAreRefused)
     EXPECT_EQ(codeOf(unpackZip(rawZip(entries))), QStringLiteral("fine"));
 }
 
-TEST(Zip, BombsAreCountedWhileTheyUnfold)
+TEST(Zip, BombsAreRefusedBeforeTheyUnfold)
 {
     const EvidenceLimits limits{
         .filesMax = 16, .fileBytesMax = 1'000'000, .totalBytesMax = 1'500'000};
@@ -109,7 +109,7 @@ TEST(Zip, BombsAreCountedWhileTheyUnfold)
     const auto first = unpackZip(one, limits);
     EXPECT_EQ(codeOf(first), QStringLiteral("evidence-too-large"));
     EXPECT_TRUE(
-        first.error().message.english().startsWith(QStringLiteral("a is larger than 1000000")));
+        first.error().message.english().startsWith(QStringLiteral("a is larger than 977 KiB")));
     const auto both = unpackZip(
         rawZip({{"a", QByteArray(900'000, '\0')}, {"b", QByteArray(900'000, '\0')}}), limits);
     EXPECT_EQ(codeOf(both), QStringLiteral("evidence-too-large"));

@@ -184,6 +184,15 @@ public:
     {
         return records;
     }
+    [[nodiscard]] Result<void> keepSecrets(const RunId&, const QStringList& all) override
+    {
+        m_secrets = all;
+        return {};
+    }
+    [[nodiscard]] Result<QStringList> secrets(const RunId&) override { return m_secrets; }
+
+private:
+    QStringList m_secrets;
 };
 
 } // namespace quorate::test

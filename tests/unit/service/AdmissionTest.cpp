@@ -21,6 +21,26 @@ QString refusalOf(const Admission& admission, const std::vector<QString>& accept
     return allowed ? QString() : allowed.error().code;
 }
 
+TEST(Admission, ATickCoversOnlyTheFindingsThatWereShown)
+{
+    procedure::Plan plan = test::cmPlan(3);
+    plan.warnings = {{u"lost"_s, Severity::Warning, {}}};
+    const auto found = [](const char* host, const char* text) {
+        procedure::CheckResult result;
+        result.id = u"lost"_s;
+        result.severity = Severity::Warning;
+        result.outcome = procedure::CheckOutcome::Failed;
+        result.code = procedure::kNeedsAcceptance;
+        result.node = NodeId{test::text(host)};
+        result.text = Text(test::text(text));
+        return result;
+    };
+    const std::vector shown{found("host-1", "/a has 5 MB")};
+    EXPECT_TRUE(checkNoFurtherLoss(plan, shown, {found("host-1", "/a has 6.5 MB")}));
+    EXPECT_FALSE(checkNoFurtherLoss(plan, shown, {found("host-2", "/a has 5 MB")}));
+    EXPECT_FALSE(checkNoFurtherLoss(plan, shown, {found("host-1", "/a /b has 5 MB")}));
+}
+
 TEST(Admission, APlanWarningAndAnOutageNeedConsent)
 {
     procedure::Plan plan = test::cmPlan(3);

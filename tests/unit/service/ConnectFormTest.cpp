@@ -2,6 +2,7 @@
 // What connecting shows: a definition's review, the fields of its form, and a host's services.
 #include "core/service/cluster/AnyService.h"
 #include "core/service/cluster/HostForm.h"
+#include "core/system/Findings.h"
 #include "core/system/Folders.h"
 #include "core/system/OwnText.h"
 #include "core/system/SettingFields.h"
@@ -147,7 +148,10 @@ TEST_F(ConnectForm, AMajorityMustStayUpUnlessTheOperatorSaysOtherwise)
     const auto definition = shipped(kAnyService);
     HostList list{.hosts = hostsIn(u"a b c d"_s),
                   .settings = {{kUnitSetting, u"x"_s}, {kHealthSetting, u"true"_s}}};
-    EXPECT_EQ(checkedCluster(*definition, list).value().settings.at(kMinUpSetting), u"3");
+    const ClusterFile file = checkedCluster(*definition, list).value();
+    EXPECT_FALSE(file.settings.contains(kMinUpSetting)) << "it must follow the hosts";
+    EXPECT_EQ(
+        systems::rulesWith(systems::forHostsOf(*definition, file), file.settings)->at(0).count, 3);
     list.settings[kMinUpSetting] = u"1"_s;
     EXPECT_EQ(checkedCluster(*definition, list).value().settings.at(kMinUpSetting), u"1");
     list.settings[kMinUpSetting] = u"most"_s;

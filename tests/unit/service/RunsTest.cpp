@@ -311,6 +311,11 @@ struct WatchedJournal final : run::Journal {
         }
         return records;
     }
+    Result<void> keepSecrets(const RunId& id, const QStringList& all) override
+    {
+        return real.keepSecrets(id, all);
+    }
+    Result<QStringList> secrets(const RunId& id) override { return real.secrets(id); }
     run::Journal& real;
     std::map<RunId, int> reads;
     RunId damaged;

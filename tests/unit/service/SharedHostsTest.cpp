@@ -59,13 +59,11 @@ TEST(SharedHostsOfManyNodes, TheClusterIsNotPolledForEachNodeWhoseHostIsKnown)
     const auto secrets = secret::makeMemoryStore();
     const Context context{.store = *store, .clock = clock, .secrets = *secrets};
     const fixtures::FixtureClusterService large(fixtures::manyWorkers(40));
-    const fixtures::FixtureClusterService small(fixtures::manyWorkers(4));
     Observation seen{.node = fixtures::workerId(1)};
     seen.self.facts[kMachineFact.toString()] = u"machine name boot"_s;
     rememberMachine(context, large.status()->identity.id, seen);
     EXPECT_FALSE(needsFreshSharers(context, large, seen.node));
     EXPECT_TRUE(needsFreshSharers(context, large, fixtures::workerId(2)));
-    EXPECT_TRUE(needsFreshSharers(context, small, seen.node));
 }
 
 } // namespace

@@ -183,7 +183,7 @@ TEST_F(StoreTest, HistoryIsOldestFirstAndPruned)
 {
     const ClusterId cluster{QStringLiteral("c1")};
     const TimePoint start = m_clock.now();
-    for (const int day : {0, 1, 31}) {
+    for (int day = 0; day <= 31; ++day) {
         ASSERT_TRUE(m_store->log().addHistory(cluster, {.at = start + std::chrono::hours(24 * day),
                                                         .ready = 3,
                                                         .voters = 3,
@@ -191,9 +191,39 @@ TEST_F(StoreTest, HistoryIsOldestFirstAndPruned)
     }
     ASSERT_TRUE(m_store->log().addHistory(ClusterId{QStringLiteral("c2")}, {.at = start}));
     const auto points = m_store->log().history(cluster, start);
-    ASSERT_EQ(points->size(), 2U); // day 0 is older than a month by then
+    ASSERT_EQ(points->size(), 31U); // day 0 is older than a month by then
     EXPECT_LT(points->front().at, points->back().at);
-    EXPECT_EQ(m_store->log().history(cluster, start + std::chrono::hours(48))->size(), 1U);
+    EXPECT_EQ(m_store->log().history(cluster, start + std::chrono::days(31))->size(), 1U);
+}
+
+TEST_F(StoreTest, AClockThatIsYearsAheadDeletesNothing)
+{
+    const ClusterId cluster{QStringLiteral("c1")};
+    const TimePoint start = m_clock.now();
+    const TimePoint wrong = start + std::chrono::days(3 * 365);
+    for (const TimePoint at : {start, wrong, wrong + Seconds(7200), start + Seconds(7200)}) {
+        ASSERT_TRUE(m_store->log().addHistory(cluster, {.at = at, .state = u"quorate"_s}));
+        reopen();
+    }
+    EXPECT_EQ(m_store->log().history(cluster, start)->size(), 4U);
+
+    for (int day = 0; day <= 7; ++day) { // it was right after all
+        const TimePoint at = wrong + std::chrono::days(day);
+        ASSERT_TRUE(m_store->log().addHistory(cluster, {.at = at, .state = u"quorate"_s}));
+    }
+    EXPECT_EQ(m_store->log().history(cluster, start)->front().at, wrong);
+}
+
+TEST_F(StoreTest, ActivityIsFoundByClusterAndTime)
+{
+    const ClusterId cluster{QStringLiteral("c1")};
+    const TimePoint start = m_clock.now();
+    for (const ClusterId& of : {cluster, cluster, ClusterId{u"c2"_s}}) {
+        ASSERT_TRUE(m_store->log().addActivity(u"ops"_s, of, u"act"_s, u"Restarted"_s));
+        m_clock.advance(Seconds(1));
+    }
+    EXPECT_EQ(m_store->log().activityOf(cluster, start)->size(), 2U);
+    EXPECT_EQ(m_store->log().activityOf(cluster, start + Seconds(1))->size(), 1U);
 }
 
 TEST_F(StoreTest, ActivityIsChainedAndTamperingShows)

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/HiddenSecrets.h"
 #include "core/system/check/Redaction.h"
 #include "tests/support/ChildProcess.h"
 #include "tests/unit/system/LocalHosts.h"
@@ -8,17 +9,51 @@ namespace {
 
 TEST(Recording, RedactsSecretsAndNothingElse)
 {
-    for (const char* form :
-         {R"({"api_token": "%1", "n": 1})", R"({"a":"{\"password\":\"%1\"}"})",
-          "  password: %1\nport: 1", "wsrep_sst_auth\t%1\n", "MYSQL_PWD=%1",
-          "host=a password=%1 port=1", R"(["--password=%1","-v"])", "--root-password\n%1\n-v",
-          "  auth_pass %1", "postgres://me:%1@db/x", "Authorization: Bearer %1", "curl -u me:%1 x",
-          "-----BEGIN EC PRIVATE KEY-----%1-----END EC PRIVATE KEY-----\nport=1",
-          "0::/system.slice/postgresql@15-main.service", "denied (using password: YES)",
-          R"({"token":null})", "password=\nport=1", "key-file=/etc/a.key",
-          "gcomm://a:4567,b?pc.wait_prim=no"}) {
-        EXPECT_EQ(systems::check::redactedText(test::text(form).replace(u"%1"_s, u"swordfish"_s)),
+    for (const char* form : {R"({"api_token": "%1", "n": 1})",
+                             R"({"a":"{\"password\":\"%1\"}"})",
+                             "  password: %1\nport: 1",
+                             "wsrep_sst_auth\t%1\n",
+                             "MYSQL_PWD=%1",
+                             "host=a password=%1 port=1",
+                             R"(["--password=%1","-v"])",
+                             "--root-password\n%1\n-v",
+                             "  auth_pass %1",
+                             "postgres://me:%1@db/x",
+                             "Authorization: Bearer %1",
+                             "curl -u me:%1 x",
+                             "-----BEGIN EC PRIVATE KEY-----%1-----END EC PRIVATE KEY-----\nport=1",
+                             "{'password': '%1'}",
+                             R"(x --password "%1" y)",
+                             "curl -u 'me:%1' x",
+                             "bad password = %1",
+                             "create role r password '%1';",
+                             "IDENTIFIED BY '%1'",
+                             "IDENTIFIED WITH ed25519 BY '%1'",
+                             "set x = PASSWORD('%1');",
+                             "alter role r password E'%1';",
+                             "  stats auth admin:%1",
+                             "user a insecure-password %1",
+                             "mysql -u root -p%1 -P3306",
+                             "curl -u me@example.org:%1 x",
+                             "kubeadm join --certificate-key %1",
+                             "    client-key-data: %1\nport: 1",
+                             "  password: |\n    %1\n  port: 1",
+                             "mysql -P3306 -p",
+                             "Authorization: Token %1",
+                             "https://db/x?token=%1&page=2",
+                             "0::/system.slice/postgresql@15-main.service",
+                             "denied (using password: YES)",
+                             R"({"token":null})",
+                             "password=\nport=1",
+                             "key-file=/etc/a.key",
+                             "gcomm://a:4567,b?pc.wait_prim=no"}) {
+        EXPECT_EQ(hiddenSecrets(test::text(form).replace(u"%1"_s, u"swordfish"_s)),
                   test::text(form).replace(u"%1"_s, u"[redacted]"_s));
+    }
+    for (const char* text :
+         {"PASSWORD 'ab''tail'", "password=''a tail''", R"(password=ab\_tail)",
+          "curl -u 'me:two tail'", R"({'password': "it's tail"})", "secret: >\n  a\n  tail\n"}) {
+        EXPECT_FALSE(hiddenSecrets(test::text(text)).contains(u"tail")) << text;
     }
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/plan/PlanPage.h"
 
-#include "core/base/PlainFile.h"
+#include "core/base/NewFile.h"
 #include "core/procedure/plan/NoReturn.h"
 #include "core/procedure/plan/PlanSummary.h"
 #include "core/procedure/plan/Planner.h"
@@ -209,7 +209,7 @@ QLayout* PlanPage::makePapers(QWidget* parent)
                     .fileName = QStringLiteral("plan.yaml"),
                     .filters = {tr("Plans (*.yaml)")}},
                    [](const QString& path, const procedure::Plan& plan) {
-                       return savePlainFile(path, procedure::toYaml(plan));
+                       return saveFile(path, procedure::toYaml(plan), Readers::Usual);
                    });
     };
     const auto saveRequest = [this] {

@@ -4,14 +4,13 @@
 #include "app/quoratectl/Output.h"
 #include "app/quoratectl/commands/meter/MeterOptions.h"
 #include "core/base/Clock.h"
-#include "core/base/PlainFile.h"
+#include "core/base/NewFile.h"
 #include "core/base/VisibleText.h"
 #include "core/metering/report/UsageSheets.h"
 #include "core/metering/report/UsageSummary.h"
 
 #include <QFile>
 #include <QJsonArray>
-#include <QSaveFile>
 
 namespace quorate::ctl {
 namespace {
@@ -33,42 +32,31 @@ public:
         if (path.isEmpty()) {
             return {};
         }
-        if (auto allowed = mayWrite(path); !allowed) {
-            return allowed;
-        }
-        m_file.setFileName(path);
-        return m_file.open(QIODevice::WriteOnly) ? Result<void>() : fail(failed());
+        return m_file.emplace(path).open();
     }
     void line(const QString& text)
     {
-        if (m_file.isOpen()) {
-            m_file.write(text.toUtf8() + '\n');
+        if (m_file) {
+            bytes(text.toUtf8() + '\n');
         } else {
             printData(text);
         }
     }
     void bytes(const QByteArray& all)
     {
-        if (m_file.isOpen()) {
-            m_file.write(all);
+        if (m_file) {
+            static_cast<void>(m_file->append(all)); // `close` reports a failure
         } else {
             printBytes(all);
         }
     }
     [[nodiscard]] Result<int> close()
     {
-        return !m_file.isOpen() || m_file.commit() ? Result<int>(kDone) : fail(failed());
+        return (m_file ? m_file->commit() : Result<void>()).map([] { return int(kDone); });
     }
 
 private:
-    [[nodiscard]] Error failed() const
-    {
-        return makeError(
-            ErrorKind::Storage, QStringLiteral("cannot-write"),
-            Text::tr("Cannot write %1: %2").arg(m_file.fileName(), m_file.errorString()),
-            Text::tr("Check that the folder is writable and has free space"));
-    }
-    QSaveFile m_file;
+    std::optional<NewFile> m_file;
 };
 
 /// Streams one object, one row per line, so even a million rows need no extra memory.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/commands/monitor/MetricsFile.h"
 
-#include "core/base/PlainFile.h"
+#include "core/base/NewFile.h"
 #include "core/service/alert/Alerts.h"
 #include "core/service/alert/Metrics.h"
 #include "core/service/alert/UpdateWatch.h"
@@ -28,9 +28,10 @@ Result<void> MetricsFile::write()
                             m_services.updates().of(id),
                             backups != nullptr ? *backups : std::vector<product::Backup>()});
     }
-    return savePlainFile(m_path, service::metricsText(clusters, *m_services.certificates().board(),
-                                                      m_services.clock().now(),
-                                                      m_services.alerts().state()));
+    return saveFile(m_path,
+                    service::metricsText(clusters, *m_services.certificates().board(),
+                                         m_services.clock().now(), m_services.alerts().state()),
+                    Readers::Usual);
 }
 
 } // namespace quorate::ctl

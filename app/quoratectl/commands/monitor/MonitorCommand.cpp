@@ -10,6 +10,7 @@
 #include "core/service/alert/WatchLock.h"
 
 #include <QSettings>
+#include <QTimer>
 
 namespace quorate::ctl {
 namespace {
@@ -97,6 +98,29 @@ void monitor(Session& session)
                      [&session] { endAfterAlerts(session, kDone); });
 }
 
+/// A clock never goes back, so the monitor begins anew when the computer's time has been set back.
+int monitorByWallClock(const Arguments& arguments)
+{
+    constexpr int kBeginAnew = -1;
+    const Handler once = inSession([](Session& session) {
+        auto* timer = new QTimer(&session);
+        timer->callOnTimeout([&session, timer, clock = std::make_shared<SystemClock>()] {
+            if (clock->wasSetBack()) {
+                timer->stop();
+                printError(Text::tr("This computer's clock was set back. The monitor restarts."));
+                endAfterAlerts(session, kBeginAnew);
+            }
+        });
+        timer->start(Seconds(2));
+        monitor(session);
+    });
+    int code = kBeginAnew;
+    while (code == kBeginAnew) {
+        code = once(arguments);
+    }
+    return code;
+}
+
 } // namespace
 
 Commands monitorCommands()
@@ -108,7 +132,7 @@ Commands monitorCommands()
               {"--alert-updates", "",
                Text::tr("also alert on new versions, security updates and needed reboots")},
               kDatabaseOption},
-             inSession(monitor)}};
+             monitorByWallClock}};
 }
 
 } // namespace quorate::ctl

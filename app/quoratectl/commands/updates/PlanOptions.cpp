@@ -9,6 +9,8 @@
 
 #include <algorithm>
 
+#include <set>
+
 namespace quorate::ctl {
 namespace {
 
@@ -40,6 +42,20 @@ std::vector<NodeId> nodesOf(const Arguments& arguments)
     return nodes;
 }
 
+/// Whether the local clock shows this time twice, or skips it.
+bool isUnclearLocalTime(const QString& text)
+{
+    const QDateTime shown = QDateTime::fromString(text + u'Z', Qt::ISODate);
+    std::set<int> offsets;
+    for (const int days : {-1, 1}) {
+        const int offset = shown.addDays(days).toLocalTime().offsetFromUtc();
+        if (shown.addSecs(-offset).toLocalTime().offsetFromUtc() == offset) {
+            offsets.insert(offset);
+        }
+    }
+    return shown.isValid() && offsets.size() != 1;
+}
+
 /// A time without a zone is local time.
 Result<std::optional<TimePoint>> windowEndOf(const Arguments& arguments, const char* option)
 {
@@ -48,6 +64,12 @@ Result<std::optional<TimePoint>> windowEndOf(const Arguments& arguments, const c
     }
     const QString text = arguments.value(option).trimmed();
     const QDateTime at = QDateTime::fromString(text, Qt::ISODate);
+    if (at.timeSpec() == Qt::LocalTime && isUnclearLocalTime(text)) {
+        return fail(usage(Text::tr("The clocks change at \"%1\", so that time occurs twice or not "
+                                   "at all")
+                              .arg(text),
+                          Text::tr("Add its offset from UTC, as in 2027-10-31T02:30+02:00")));
+    }
     if (!at.isValid() || !text.contains(u':')) {
         return fail(usage(
             Text::tr("%1 needs a date and a time, not \"%2\"").arg(QLatin1String(option), text),

@@ -5,6 +5,7 @@
 #include "core/platform/described/action/HostBackups.h"
 #include "core/platform/described/action/Jobs.h"
 #include "core/platform/described/host/RequestSequence.h"
+#include "core/platform/described/host/Secrets.h"
 
 #include <QDir>
 
@@ -79,7 +80,8 @@ void DirectActions::start(const NodeId& node, const act::Command& command, const
 void DirectActions::onResponse(Work work, const Result<Answer>& answer)
 {
     OperationStatus& status = m_statuses[work.key];
-    status.output = answer ? printed(*answer) : QString();
+    status.unfiltered = answer ? printed(*answer) : QString();
+    status.output = m_hosts.secrets().hidden(status.unfiltered.toUtf8());
     status.message = answer ? answer->saved : Text();
     if (answer && !answer->ok) {
         const Text exited =
@@ -105,13 +107,18 @@ void DirectActions::check(const Work& work)
     deliver(m_hosts.execute(work.node, work.command.check, work.command.variables, kRequestTimeout),
             &m_hosts, [this, work](const Result<Answer>& answer) {
                 OperationStatus& status = m_statuses[work.key];
+                const QString said = answer ? printed(*answer) : QString();
+                const QString shown = m_hosts.secrets().hidden(said.toUtf8());
                 if (answer && answer->ok) {
                     status.state = OperationStatus::State::Succeeded;
-                    status.output = work.command.run.isEmpty() ? printed(*answer) : status.output;
+                    if (work.command.run.isEmpty()) {
+                        status.unfiltered = said;
+                        status.output = shown;
+                    }
                 } else if (m_hosts.now() < work.checkUntil) {
                     QTimer::singleShot(kCheckPause, &m_hosts, [this, work] { check(work); });
                 } else {
-                    const Text why = answer ? Text::join({printed(*answer), answer->failure}, "\n")
+                    const Text why = answer ? Text::join({shown, answer->failure}, "\n")
                                             : answer.error().message;
                     const QString output =
                         (status.output + u'\n' + why.english()).right(kOutputKeptBytes);

@@ -14,9 +14,15 @@
 namespace quorate::platform::described {
 namespace {
 
+/// Leaves out the backups of another instance on the host (resources/node/job.sh).
 constexpr const char* kListBackups = R"sh(cd "$QUORATE_DIR/backups" 2>/dev/null || exit 0
 for q_file in ../jobs/*; do [ -e "$q_file/result.0" ] || echo "unfinished ${q_file##*/}"; done
-for q_file in *; do [ ! -f "$q_file" ] || echo "file $(($(wc -c <"$q_file"))) $(date -r "./$q_file" +%s) $q_file"; done
+for q_file in *; do
+  q_owner=
+  [ ! -f ".$q_file.unit" ] || read -r q_owner <".$q_file.unit"
+  [ -z "$q_owner" ] || [ -z "$q_unit" ] || [ "${q_owner%.service}" = "${q_unit%.service}" ] || continue
+  [ ! -f "$q_file" ] || echo "file $(($(wc -c <"$q_file"))) $(date -r "./$q_file" +%s) $q_file"
+done
 )sh";
 
 /// The id comes from the node and becomes part of a local path.
@@ -159,14 +165,15 @@ Async<std::vector<product::Backup>> HostBackups::backups(NodeId node, QString fo
     if (!m_hosts.keepsShell() || std::ranges::none_of(m_hosts.definition()->actions, isJob)) {
         return ready<Backups>(saved);
     }
-    return andThen(m_hosts.run(node, kListBackups, kRequestTimeout, std::move(stop)),
-                   [node, folder, saved, names = namesIn(*m_hosts.definition())](
-                       const ssh::Output& output) -> Result<Backups> {
-                       Backups all =
-                           backupsFrom(QString::fromUtf8(output.text), node, names, folder);
-                       all.insert(all.end(), saved.begin(), saved.end());
-                       return all;
-                   });
+    const QByteArray unit = shellQuote(Variables(m_hosts.variables(node))[QStringLiteral("unit")]);
+    return andThen(
+        m_hosts.run(node, "q_unit=" + unit + '\n' + kListBackups, kRequestTimeout, std::move(stop)),
+        [node, folder, saved,
+         names = namesIn(*m_hosts.definition())](const ssh::Output& output) -> Result<Backups> {
+            Backups all = backupsFrom(QString::fromUtf8(output.text), node, names, folder);
+            all.insert(all.end(), saved.begin(), saved.end());
+            return all;
+        });
 }
 
 Async<QString> HostBackups::fetchBackup(NodeId node, QString id, QString folder,
@@ -186,8 +193,9 @@ Async<bool> HostBackups::removeBackup(NodeId node, QString id, IdempotencyKey, s
     if (!path) {
         return ready<bool>(fail(path.error()));
     }
-    return andThen(m_hosts.run(node, "rm -f \"$QUORATE_DIR\"/" + *path, kRequestTimeout,
-                               std::move(stop), {.readsOnly = false}),
+    const QByteArray owner = shellQuote(QStringLiteral("backups/.%1.unit").arg(id));
+    return andThen(m_hosts.run(node, "cd \"$QUORATE_DIR\" && rm -f " + *path + ' ' + owner,
+                               kRequestTimeout, std::move(stop), {.readsOnly = false}),
                    [node, id](const ssh::Output& output) -> Result<bool> {
                        if (output.status != 0) {
                            return fail(ErrorKind::Server, QStringLiteral("backup-not-removed"),

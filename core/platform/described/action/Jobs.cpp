@@ -233,9 +233,11 @@ Async<OperationStatus> Jobs::status(const NodeId& node, const act::Command& comm
     });
     return andThen(asked, [this, node, command, key](const ssh::Output& output) {
         const qsizetype printedAt = output.text.indexOf('\n') + 1;
+        const QByteArray printed = output.text.mid(printedAt);
         const QByteArray report =
-            output.text.left(printedAt) + m_hosts.secrets().redacted(output.text.mid(printedAt));
-        return jobStatusFrom(report, command).map([&](const OperationStatus& status) {
+            output.text.left(printedAt) + m_hosts.secrets().hidden(printed).toUtf8();
+        return jobStatusFrom(report, command).map([&](OperationStatus status) {
+            status.unfiltered = QString::fromUtf8(printed);
             return status.state == State::Succeeded && !command.backup.isEmpty()
                        ? withDownload(status, node, command, key)
                        : status;

@@ -90,7 +90,9 @@ private:
         return code + " && q_seal " + shellQuote(listing.chopped(1)) + ' '
                + shellQuote(stagedRecord(staged(), m_hosts.definition()->id)) + ' '
                + shellQuote(rules.check) + ' ' + shellQuote(rules.verify) + ' '
-               + QByteArray::number(kKeptDays);
+               + QByteArray::number(kKeptDays) + ' '
+               + QByteArray::number(
+                   qint64{std::chrono::floor<Seconds>(m_hosts.now()).time_since_epoch().count()});
     }
 
     void sendFile()

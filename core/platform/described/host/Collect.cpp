@@ -49,7 +49,7 @@ Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& qu
         commands.prepend(QStringLiteral("q_facts"));
         script = heading + " .pulse; " + pulse + "\nq_facts " + marker + ' '
                  + shellQuote(hosts.definition()->id) + "; " + script + '\n' + heading
-                 + " .cost; times";
+                 + " .cost\ntimes";
     }
     return andThen(hosts.runWith(node, QString::fromUtf8(script), variables, timeout, {},
                                  {commands.join(QLatin1String("; "))}),
@@ -59,8 +59,7 @@ Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& qu
                            splitAnswer(poll.answers, name, others, marker);
                        }
                        for (auto& [name, answer] : poll.answers) {
-                           answer.error = QString::fromUtf8(
-                               hosts.secrets().redacted(answer.error.english().toUtf8()));
+                           answer.error = hosts.secrets().hidden(answer.error.english().toUtf8());
                        }
                        return poll;
                    });

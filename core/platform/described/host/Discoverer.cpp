@@ -121,8 +121,8 @@ Result<Discovered> Discoverer::take(const NodeId& node, const QJsonObject& answe
         known.isExpired = false;
         known.isOutdated = false;
         known.examinedAt = known.foundAt = m_hosts.now();
+        store(node); // with the state last seen: no poll may follow in this process
         known.state.clear();
-        store(node);
         return Discovered{isRunning, findings(node), answers, output};
     });
 }

@@ -9,6 +9,7 @@
 #include "core/platform/described/host/Substitution.h"
 #include "core/platform/described/host/WebClient.h"
 #include "core/system/Library.h"
+#include "core/system/SettingFields.h"
 
 namespace quorate::platform::described {
 namespace {
@@ -56,7 +57,12 @@ Hosts::Hosts(const PlatformRequest& request, Connections& connections)
     , m_definition(std::make_shared<const systems::Definition>())
     , m_secrets(std::make_unique<Secrets>(*this, request))
 {
-    auto variables = request.definition.and_then([this](const systems::DefinitionPtr& definition) {
+    if (request.definition && !(*request.definition)->ruleSettings.empty()) {
+        m_request.definition = std::make_shared<const systems::Definition>(
+            systems::forHostsOf(**request.definition, file()));
+    }
+    auto variables = m_request.definition.and_then([this](
+                                                       const systems::DefinitionPtr& definition) {
         for (const ClusterFileNode& node : file().nodes) {
             if (auto own = systems::settingVariables(*definition, node.settings); !own) {
                 return own;
@@ -69,7 +75,7 @@ Hosts::Hosts(const PlatformRequest& request, Connections& connections)
                 });
             });
     });
-    m_definition = variables ? *request.definition : m_definition;
+    m_definition = variables ? *m_request.definition : m_definition;
     m_discoverer = std::make_unique<Discoverer>(*this, m_request);
     if (!variables) {
         m_problem = variables.error();

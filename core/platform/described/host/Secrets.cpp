@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/described/host/Secrets.h"
 
+#include "core/base/HiddenSecrets.h"
 #include "core/platform/described/host/Substitution.h"
 
 namespace quorate::platform::described {
@@ -113,6 +114,11 @@ QByteArray Secrets::redacted(QByteArray text) const
         }
     }
     return text;
+}
+
+QString Secrets::hidden(const QByteArray& text) const
+{
+    return hiddenSecrets(QString::fromUtf8(redacted(text)));
 }
 
 } // namespace quorate::platform::described

@@ -20,6 +20,8 @@ public:
     [[nodiscard]] Async<QByteArray> exportsFor(const QString& script, bool isOnNode = true);
     /// Masks the secrets that have been used so far.
     [[nodiscard]] QByteArray redacted(QByteArray text) const;
+    /// For text that people read. It also hides what only looks like a secret.
+    [[nodiscard]] QString hidden(const QByteArray& text) const;
     [[nodiscard]] bool isAsking() const { return !m_waiting.empty(); }
 
 private:

@@ -138,7 +138,6 @@ Async<ssh::SecretPtr> WebClient::ask(const Prompt& prompt)
 /// A server may quote the request in its error, which ends up in the evidence.
 QByteArray WebClient::withoutSecrets(QByteArray text, const Variables& variables) const
 {
-    text = m_hosts.secrets().redacted(std::move(text));
     const QStringList names{QStringLiteral("password"), QStringLiteral("token"),
                             QStringLiteral("key")};
     for (const QString& name : names) {
@@ -149,7 +148,7 @@ QByteArray WebClient::withoutSecrets(QByteArray text, const Variables& variables
             }
         }
     }
-    return text;
+    return m_hosts.secrets().hidden(text).toUtf8();
 }
 
 Async<Answer> WebClient::transmit(const WebCall& call)

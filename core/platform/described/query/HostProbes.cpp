@@ -25,8 +25,7 @@ void addAttempt(HostProbes::Attempts& attempts, const QByteArrayList& words, Tim
                 const NodeId& source, const Secrets& secrets)
 {
     const QByteArray& result = words[0];
-    const QString said =
-        QString::fromUtf8(secrets.redacted(words.mid(3).join(' '))).trimmed().left(kReasonMax);
+    const QString said = secrets.hidden(words.mid(3).join(' ')).trimmed().left(kReasonMax);
     const Text starved = Text::tr("%1 was too busy").arg(source.value);
     const TimePoint from = bootedAt + uptimeIn(words[1]);
     const TimePoint until = bootedAt + uptimeIn(words[2]);

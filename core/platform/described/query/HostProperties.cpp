@@ -35,8 +35,7 @@ Async<Answer> runForProperties(Hosts& hosts, const NodeId& node, const Instructi
                     .toUtf8();
             return fail(ErrorKind::Conflict, QStringLiteral("command-failed"),
                         Text::join({failure, answer.failure,
-                                    hostOutput(ssh::lastLines(
-                                        QString::fromUtf8(hosts.secrets().redacted(said))))},
+                                    hostOutput(ssh::lastLines(hosts.secrets().hidden(said)))},
                                    ": "));
         });
 }

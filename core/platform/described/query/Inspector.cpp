@@ -64,9 +64,9 @@ void addHostAnswer(Hosts& hosts, const NodeId& node, const HostCheck& check, con
             visibleLines(QString::fromUtf8(answer.text)).split(u'\n', Qt::SkipEmptyParts);
         return;
     }
-    const QString said = check.run.isRequest ? answer.printed.value_or(QString())
-                                             : QString::fromUtf8(hosts.secrets().redacted(
-                                                 answer.text + answer.error.english().toUtf8()));
+    const QString said =
+        hosts.secrets().hidden(check.run.isRequest ? answer.printed.value_or(QString()).toUtf8()
+                                                   : answer.text + answer.error.english().toUtf8());
     CheckResult result{check.id,
                        check.title,
                        check.severity,

@@ -17,12 +17,11 @@ Async<QString> MemberQueries::ask(const QString& host, const act::Command& comma
     return andThen(
         m_hosts.execute(*node, command.check, command.variables, Seconds(command.checkSeconds)),
         [this](const Answer& answer) -> Result<QString> {
-            const QByteArray said =
-                answer.ok ? answer.text : answer.text + answer.error.english().toUtf8();
-            const QString text = QString::fromUtf8(m_hosts.secrets().redacted(said)).trimmed();
             if (answer.ok) {
-                return text;
+                return QString::fromUtf8(m_hosts.secrets().redacted(answer.text)).trimmed();
             }
+            const QString text =
+                m_hosts.secrets().hidden(answer.text + answer.error.english().toUtf8()).trimmed();
             return fail(
                 ErrorKind::Precondition, QStringLiteral("members-refused"),
                 text.isEmpty()

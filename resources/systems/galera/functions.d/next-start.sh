@@ -124,6 +124,10 @@ check_configuration() {
     next=$(data_folder)
     [ "$next" = "$running" ] || die "MariaDB has its data in $running, but would restart with $next."
   fi
+  # Galera reads its own options only at a real start.
+  ! is_trying_edits || for option in $(provider_options | cut -d = -f 1); do
+    grep -qrFe "$option" "$(secured_folder "$target_version")/configuration" || die "$option cannot be tried."
+  done
   with_next_program validate_options
 }
 

@@ -32,7 +32,8 @@ major_primary_on() (
 major_make_room() (
   places=$(cat "$state/places-$1")
   # shellcheck disable=SC2086 # the paths have no spaces
-  reason=$(need_room_to_keep $places 2>&1) || [ "$3" = may ] || die "The upgraded data cannot be kept aside. $reason"
+  reason=$(need_room_to_keep $places 2>&1) || [ "$3" = may ] ||
+    die "This node's data cannot be kept aside, and was left alone. $reason"
   printf '%s\n' "$places" | tac | while read -r place; do
     [ -d "$place" ] && [ ! -e "$place.$2" ] || continue
     if [ -z "$reason" ]; then
@@ -97,7 +98,7 @@ major_remember_own_files() {
   major_mark "places-$1" "$(postgres_folders)"
 }
 
-# new|old. Replaces this node's data with a copy of the primary's, and starts it.
+# new|old [finish]. Replaces this node's data with a copy of the primary's, and starts it.
 major_rebuild() {
   major_read
   if [ "$1" = new ]; then
@@ -112,7 +113,9 @@ major_rebuild() {
     major_stop_server "$data" 600
     major_is_marked "places-$wanted" || major_remember_own_files "$wanted"
     if [ "$1" = new ]; then
-      major_make_room "$new" "quorate-$old" may
+      need=must
+      { [ "${2-}" != finish ] && ! was_accepted replica-deleted; } || need=may
+      major_make_room "$new" "quorate-$old" "$need"
     else
       major_set_upgraded_data_aside
     fi
@@ -230,11 +233,7 @@ major_set_upgraded_data_aside() (
   suffix=quorate-$new-$(date -u -r "$state/places-$old" +%Y%m%dT%H%M%SZ)
   major_make_room "$old" "$suffix" must
   read -r place <"$state/places-$old"
-  # Its links would otherwise lead to the log and the tablespaces of the running database.
-  for link in "$place.$suffix/pg_wal" "$place.$suffix"/pg_tblspc/*; do
-    moved=$(realpath -m "$link").$suffix
-    [ ! -L "$link" ] || [ ! -d "$moved" ] || major_run ln -sfn "$moved" "$link"
-  done
+  postgres_relink "$place.$suffix" "$suffix"
   ! grep -qsx "$new" "$place.$suffix/PG_VERSION" || major_prepare_export "$place.$suffix"
   sync -f "${place%/*}"
 )

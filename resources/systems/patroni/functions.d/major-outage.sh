@@ -65,11 +65,14 @@ major_mark_kept() {
   postgres_own_address
 }
 
-major_pooler_pid() {
+# Prints the processes of PgBouncer that listen at the pooler's address. Another one may serve another database.
+major_pooler_pids() {
   case $pooler in
     '' | none) return 1 ;;
   esac
-  (unit='' process_find pgbouncer)
+  ss -Hltnp "sport = :${pooler##*:}" |
+    awk -v own="$pooler" '$4 == own || $4 ~ /^(0\.0\.0\.0|\*|\[::\]):/ || own !~ /^[0-9.]+:/' |
+    grep -o '"pgbouncer",pid=[0-9]*' | cut -d = -f 2 | sort -u | paste -sd ' ' | grep .
 }
 
 # PgBouncer pauses on a signal, so that needs no password. A watcher resumes it as soon as the primary is back, and
@@ -77,21 +80,27 @@ major_pooler_pid() {
 major_pause_pooler() {
   stop_seconds=30 outage_seconds=900
   major_read
-  pooler_pid=$(major_pooler_pid) || return 0
+  pooler_pids=$(major_pooler_pids) || {
+    echo "No PgBouncer listens at the address of the setting pooler, so none is paused."
+    return
+  }
   systemctl stop "quorate-pooler-$unit" 2>/dev/null || true
   # shellcheck disable=SC2016 # for the watcher's shell
-  systemd-run --quiet --collect --unit="quorate-pooler-$unit" --uid="$(stat -c %u "/proc/$pooler_pid")" sh -c '
+  systemd-run --quiet --collect --unit="quorate-pooler-$unit" \
+    --uid="$(stat -c %u "/proc/${pooler_pids%% *}")" sh -c '
     timeout "$1" sh -c "while $3; do sleep 0.1; done" && timeout "$2" sh -c "until $3; do sleep 0.1; done"
-    kill -s USR2 "$4"' watcher "$stop_seconds" "$outage_seconds" \
-    "$new_bin/pg_isready -q -t 1 -h ${primary%:*} -p ${primary##*:}" "$pooler_pid"
-  kill -s USR1 "$pooler_pid"
+    kill -s USR2 $4' watcher "$stop_seconds" "$outage_seconds" \
+    "$new_bin/pg_isready -q -t 1 -h ${primary%:*} -p ${primary##*:}" "$pooler_pids"
+  # shellcheck disable=SC2086 # one process a word
+  kill -s USR1 $pooler_pids
   echo "PgBouncer is paused, so its clients wait."
 }
 
 major_resume_pooler() {
   systemctl stop "quorate-pooler-$unit" 2>/dev/null || true
-  pooler_pid=$(major_pooler_pid) || return 0
-  kill -s USR2 "$pooler_pid"
+  pooler_pids=$(major_pooler_pids) || return 0
+  # shellcheck disable=SC2086 # one process a word
+  kill -s USR2 $pooler_pids
   echo "PgBouncer is resumed."
 }
 
@@ -113,7 +122,7 @@ major_stop_primary() {
   patroni_leads || die "This node is no longer the primary."
   major_is_paused "$endpoint" || die "Somebody has resumed Patroni."
   [ -z "$kept_server" ] || major_has_received "$kept_server" 0/0 || die "The replica to keep cannot be asked."
-  postgres_checkpoint >/dev/null
+  postgres_prepare_stop >/dev/null || exit
   major_fence
   major_mark stopping
   postgres_watch_stop major_stop_server "$old_data" "$stop_seconds"

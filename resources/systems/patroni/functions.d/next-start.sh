@@ -147,7 +147,7 @@ patroni_validate() (
         "$(printf '%s\n' "$said" | tail -n 4 | grep -v '^    \|^  File' | paste -sd ' ')"
       ;;
   esac
-  if [ "$pid" != $$ ]; then
+  if [ "$pid" != $$ ] && ! is_trying_edits; then
     service_lookup ExecMainStartTimestamp || true
     started=${q_property#* }
     [ -n "$(find -L "$config_file" -newermt "${started% *}.999")" ] || exit 0

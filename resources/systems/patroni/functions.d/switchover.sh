@@ -146,7 +146,7 @@ patroni_switchover() (
     echo "This node is no longer the primary."
     exit 0
   }
-  postgres_checkpoint
+  postgres_prepare_stop || exit
   primary=$(patroni_primary_name)
   candidate=$(patroni_successor)
   postgres_watch_stop patroni_request_switchover "$primary" "$candidate"
