@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 set(CMAKE_OSX_DEPLOYMENT_TARGET 14.0 CACHE STRING "The oldest macOS that runs the programs")
 project(quorate VERSION 0.6.0 DESCRIPTION "Console for clustered appliances, with guided upgrades" LANGUAGES CXX)
 set(quorate_application_id org.quorate.Quorate)
@@ -20,6 +20,7 @@ option(QUORATE_BENCH "Build the benchmarks" OFF)
 set(QUORATE_OPTIMISE "" CACHE STRING "Libraries that an unoptimised build compiles with -O1, because users or tests wait for them")
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/cmake)
+include(QuorateToolchain)
 include(QuorateDependencies)
 include(QuorateTargets)
 include(QuorateTests)

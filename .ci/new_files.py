@@ -28,6 +28,8 @@ from change import CACHE, ROOT, affected, differing, inputs_of, output
 
 BASE = "63e04a1"
 BATCH_SIZE = 24
+TIDY = "clang-tidy-22"
+CLANG_ONLY = ("--gcc-install-dir=", "-Wno-missing-designated-field-initializers")
 OTHER_SYSTEMS = {f"core/os/Windows{part}.cpp" for part in ("", "Console", "Files", "Power", "Roots")}
 OTHER_SYSTEMS |= {f"tests/installer/{name}.cpp" for name in ("ConsoleProbe", "StandInSsh", "WindowsTest")}
 OTHER_SYSTEMS.add("core/os/NativeRoots.cpp")
@@ -116,10 +118,10 @@ def tidy(build: Path, given: list[str], deep: bool) -> bool:
             joined.write(b"".join((ROOT / name).read_bytes() for name in batch))
             joined.flush()
             source = joined.name if len(batch) > 1 else batch[0]
-            passed, said = run(["clang-tidy", *options, source, "--", *compilation_of(batch[0]).flags])
+            passed, said = run([TIDY, *options, source, "--", *compilation_of(batch[0]).flags])
         return "" if passed else said or "clang-tidy failed"
 
-    tool = "clang-tidy " + output("clang-tidy", "--version") + (ROOT / ".clang-tidy").read_text()
+    tool = "clang-tidy " + output(TIDY, "--version") + (ROOT / ".clang-tidy").read_text()
     return check_in_batches(tool, {name: compilation_of(name) for name in (units if given or deep else affected(units))}, check)
 
 
@@ -137,7 +139,8 @@ def compile_with_gcc(build: Path) -> bool:
         with tempfile.NamedTemporaryFile("w", dir=build.resolve(), suffix=".cpp") as joined:
             joined.writelines(f'#include "{name}"\n' for name in batch)
             joined.flush()
-            passed, said = run(["g++", "-fsyntax-only", "-Wno-subobject-linkage", *known[batch[0]].flags, joined.name])
+            flags = [flag for flag in known[batch[0]].flags if not flag.startswith(CLANG_ONLY)]
+            passed, said = run(["g++", "-fsyntax-only", "-Wno-subobject-linkage", *flags, joined.name])
         return "\n".join(line for _, line in new_warnings(said)) if passed else said or "g++ failed"
 
     return check_in_batches(output("g++", "--version"), {name: known[name] for name in names}, check)

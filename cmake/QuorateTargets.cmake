@@ -2,7 +2,6 @@
 # quorate_library and quorate_program: one call a folder, named arguments only, unknown ones are errors.
 
 add_library(quorate_flags INTERFACE)
-target_compile_features(quorate_flags INTERFACE cxx_std_20)
 if(MSVC)
   target_compile_options(quorate_flags INTERFACE /W4 /utf-8 /bigobj /permissive-)
 else()
@@ -10,12 +9,8 @@ else()
     -Wall -Wextra -Wpedantic -Wshadow -Wold-style-cast -Wnon-virtual-dtor -Woverloaded-virtual
     -Werror=switch -Werror=return-type -Werror=unused-result)
 endif()
-# We leave out the fields that keep their defaults, and clang warns of that from version 19 on.
-include(CheckCXXCompilerFlag)
-check_cxx_compiler_flag(-Wmissing-designated-field-initializers QUORATE_WARNS_OF_OMITTED_FIELDS)
-if(QUORATE_WARNS_OF_OMITTED_FIELDS)
-  target_compile_options(quorate_flags INTERFACE -Wno-missing-designated-field-initializers)
-endif()
+# We leave out the fields that keep their defaults.
+target_compile_options(quorate_flags INTERFACE $<$<CXX_COMPILER_ID:Clang,AppleClang>:-Wno-missing-designated-field-initializers>)
 if(WIN32)
   # NOSERVICE keeps a macro of windows.h from renaming act::StartService.
   target_compile_definitions(quorate_flags INTERFACE NOMINMAX NOSERVICE WIN32_LEAN_AND_MEAN _WIN32_WINNT=0x0A00)
@@ -28,7 +23,7 @@ target_include_directories(quorate_flags INTERFACE ${CMAKE_SOURCE_DIR} ${CMAKE_B
 if(QUORATE_SANITIZE)
   # A null pointer, a dead object and one of another type end the program under AddressSanitizer, too; to look for them at
   # every access takes a third of the time that compiling does.
-  # Clang 14 looks for use after return only when asked at run time, which no test does: its code is left out.
+  # The search for use after return is left out, because it slows the build and the tests.
   # What stands below tests/ is not looked through for undefined behaviour: that would be two fifths of its compiling.
   set(undefined $<$<NOT:$<BOOL:$<TARGET_PROPERTY:QUORATE_FOR_TESTS>>>:$<COMMA>undefined>)
   set(plain $<BOOL:$<TARGET_PROPERTY:QUORATE_PLAIN>>)
@@ -50,9 +45,6 @@ if(QUORATE_FUZZ)
 endif()
 define_property(DIRECTORY PROPERTY QUORATE_FOR_TESTS INHERITED)
 define_property(TARGET PROPERTY QUORATE_FOR_TESTS INHERITED)
-set(CMAKE_CXX_EXTENSIONS OFF)
-set(CMAKE_CXX_STANDARD 20)
-set(CMAKE_CXX_STANDARD_REQUIRED ON)
 
 find_program(QUORATE_CCACHE NAMES ccache)
 if(QUORATE_CCACHE AND CMAKE_HOST_SYSTEM_NAME STREQUAL Linux)

@@ -21,11 +21,12 @@ public:
     /// Failures are Storage errors with this `code`.
     explicit NewFile(QString path, Readers readers = Readers::Owner,
                      const char* code = "cannot-write");
+    virtual ~NewFile() = default;
 
     /// Shows early whether the file can be created. `append` and `commit` call it too.
     [[nodiscard]] Result<void> open();
     /// After a failure, `commit` fails too.
-    [[nodiscard]] Result<void> append(const QByteArray& bytes);
+    [[nodiscard]] virtual Result<void> append(const QByteArray& bytes);
     [[nodiscard]] Result<void> commit();
     /// The same, but fails if the name is taken, even by another process at this moment.
     [[nodiscard]] Result<void> commitUnlessTaken();
@@ -52,7 +53,7 @@ class DownloadedFile : public NewFile {
 public:
     using NewFile::NewFile;
 
-    [[nodiscard]] Result<void> append(const QByteArray& bytes)
+    [[nodiscard]] Result<void> append(const QByteArray& bytes) override
     {
         m_hash.addData(bytes);
         return NewFile::append(bytes);

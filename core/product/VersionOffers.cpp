@@ -256,7 +256,7 @@ Result<QString> chooseVersion(const VersionOffer& offer, const QString& wanted)
     if (QString found = bestMatch(offer.available, prefix); !found.isEmpty()) {
         return found;
     }
-    const QString asked = wanted == kLatest ? QString() : passedMatch(offer, prefix);
+    QString asked = wanted == kLatest ? QString() : passedMatch(offer, prefix);
     if (!asked.isEmpty() && !offer.lacking.contains(asked)) {
         return asked;
     }

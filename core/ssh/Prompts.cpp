@@ -268,7 +268,7 @@ std::optional<Result<SecretPtr>> Prompts::answerFor(const Asked& asked)
         }
         group.onTrial = asked.login;
     }
-    const SecretPtr password = std::exchange(account.untried, nullptr);
+    SecretPtr password = std::exchange(account.untried, nullptr);
     if (!password) {
         askOperator(asked);
         return std::nullopt;

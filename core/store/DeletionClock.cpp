@@ -32,7 +32,7 @@ Result<TimePoint> deletionTime(Database& file, TimePoint now)
         return fail(stored.error());
     }
     const Result<TimePoint> noted = fromIso(stored->section(u' ', 0, 0));
-    const auto start = noted ? noted : latestRecordedTime(file, now);
+    auto start = noted ? noted : latestRecordedTime(file, now);
     if (!start) {
         return start;
     }

@@ -222,7 +222,7 @@ Result<QString> createDefinition(const QString& home, const QString& id, const Q
                     Text::tr("Use lowercase letters, digits and hyphens, starting with a letter. "
                              "The IDs mss, cm and generic are reserved"));
     }
-    const QString folder = ownFolder(home) + u'/' + id;
+    QString folder = ownFolder(home) + u'/' + id;
     if (QFileInfo::exists(folder)) {
         return fail(ErrorKind::Conflict, QStringLiteral("system-exists"),
                     Text::tr("%1 already exists").arg(folder),

@@ -190,11 +190,12 @@ std::vector<Task> tasksOf(const Definition& definition,
         }
     }
     for (const TaskSpec& spec : definition.tasks) {
+        Task task{spec, Support::Automatic};
+        if (spec.action.isEmpty()) {
+            task.support = spec.steps.isEmpty() ? supportOf(spec.procedure) : Support::Guided;
+        }
         const auto listed = std::ranges::find(tasks, spec.id, &Task::id);
-        (listed != tasks.end() ? *listed : tasks.emplace_back()) = {
-            spec, !spec.action.isEmpty()  ? Support::Automatic
-                  : !spec.steps.isEmpty() ? Support::Guided
-                                          : supportOf(spec.procedure)};
+        (listed != tasks.end() ? *listed : tasks.emplace_back()) = std::move(task);
     }
     return tasks;
 }

@@ -25,7 +25,7 @@ endforeach()
 
 # QtKeychain loads libsecret by name. The system's own may need a newer GLib than the one that Qt brings.
 set(loaded_by_name ${system_libraries}/libsecret-1.so.0)
-# glibc, and the compiler's run time, which is at least as new as it.
+# glibc, and libgcc, which is at least as new as it. Install.cmake adds libstdc++.
 set(of_the_system "^ld-linux" "^lib(c|m|dl|rt|pthread|resolv|util|gcc_s|stdc\\+\\+)\\.so")
 file(GET_RUNTIME_DEPENDENCIES EXECUTABLES ${programs} LIBRARIES ${loaded_by_name} MODULES ${modules}
   PRE_EXCLUDE_REGEXES ${of_the_system} RESOLVED_DEPENDENCIES_VAR libraries CONFLICTING_DEPENDENCIES_PREFIX twice)

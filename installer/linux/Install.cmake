@@ -52,6 +52,15 @@ if(EXISTS /etc/debian_version AND TARGET qt6keychain)
   set_property(TARGET ${programs} quorate-helper APPEND PROPERTY LINK_OPTIONS LINKER:--disable-new-dtags)
 endif()
 
+# Debian's libstdc++ is older than the compiler's, so the packages bring that one. Linked statically, it would be a second copy beside Qt's.
+if(EXISTS /etc/debian_version)
+  execute_process(COMMAND g++ -print-file-name=libstdc++.so.6 OUTPUT_VARIABLE runtime OUTPUT_STRIP_TRAILING_WHITESPACE)
+  set(stripped ${CMAKE_CURRENT_BINARY_DIR}/libstdc++.so.6)
+  execute_process(COMMAND ${CMAKE_STRIP} --strip-unneeded -o ${stripped} ${runtime} COMMAND_ERROR_IS_FATAL ANY)
+  install(FILES ${stripped} DESTINATION lib/quorate)
+  install(FILES ${stripped} DESTINATION lib/quorate COMPONENT quoratectl EXCLUDE_FROM_ALL)
+endif()
+
 set(CPACK_GENERATOR DEB)
 if(EXISTS /etc/debian_version AND QUORATE_WIDGETS)
   list(APPEND CPACK_GENERATOR TXZ)

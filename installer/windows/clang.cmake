@@ -4,9 +4,9 @@ include(${CMAKE_CURRENT_LIST_DIR}/mingw.cmake)
 execute_process(COMMAND ${CMAKE_C_COMPILER} -print-libgcc-file-name OUTPUT_VARIABLE libgcc)
 cmake_path(GET libgcc PARENT_PATH gcc)
 set(target x86_64-w64-mingw32)
-set(CMAKE_CXX_COMPILER clang++)
+set(CMAKE_CXX_COMPILER clang++-22)
 set(CMAKE_CXX_COMPILER_TARGET ${target})
-# Clang 14 does not find Debian's MinGW by itself. Thread-local storage must be emulated, as it is in libstdc++.
+# Clang does not find Debian's MinGW by itself. Thread-local storage must be emulated, as it is in libstdc++.
 string(JOIN " " CMAKE_CXX_FLAGS_INIT -nostdlibinc -isystem ${gcc}/include/c++ -isystem ${gcc}/include/c++/${target}
   -idirafter /usr/${target}/include -femulated-tls -pthread -Xclang -fno-pch-timestamp)
 set(CMAKE_EXE_LINKER_FLAGS_INIT "-Wno-unused-command-line-argument -fuse-ld=lld -B${gcc} -L${gcc}")

@@ -10,6 +10,7 @@ readonly cache=${QUORATE_WINDOWS_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/quorate-
 readonly prefix=$cache/prefix target=x86_64-w64-mingw32
 MAKEFLAGS=-j$(nproc)
 export CC=$target-gcc-posix CXX=$target-g++-posix MAKEFLAGS
+export CMAKE_POLICY_VERSION_MINIMUM=3.5 # CMake 4 refuses projects that ask for an older one
 
 with_cmake() { # options…
   cmake -S . -B cross -G Ninja --toolchain "$here/mingw.cmake" -DCMAKE_BUILD_TYPE=Release -DCMAKE_FIND_ROOT_PATH="$prefix" \
@@ -57,7 +58,7 @@ build_curl() {
   with_cmake -DBUILD_CURL_EXE=OFF -DHTTP_ONLY=ON -DCURL_USE_OPENSSL=ON -DUSE_NGHTTP2=ON -DCURL_USE_LIBSSH2=OFF -DUSE_LIBIDN2=OFF \
     -DCURL_USE_LIBPSL=OFF -DCURL_CA_BUNDLE=none -DCURL_CA_PATH=none -DOPENSSL_USE_STATIC_LIBS=ON -DCMAKE_C_FLAGS=-DNGHTTP2_STATICLIB
 }
-build_libarchive() { # its CMake files crash CMake 3.25 when cross-compiling
+build_libarchive() { # its CMake files have crashed CMake when cross-compiling
   autoreconf -fi
   with_configure --disable-{bsdtar,bsdcpio,bsdcat} --without-{openssl,cng,iconv,xml2,expat,bz2lib,lzma,zstd,lz4,libb2}
   make install-libLTLIBRARIES install-includeHEADERS

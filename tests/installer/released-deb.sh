@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Prints the path of the deb of an earlier commit. It is built once, unoptimised, with that commit's own packaging.
+# Prints the path of the deb of an earlier commit. It is built once, unoptimised, with that commit's own packaging and compiler.
 # Usage: released-deb.sh COMMIT
 set -euo pipefail
 

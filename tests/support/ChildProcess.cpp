@@ -49,7 +49,7 @@ bool ChildProcess::start(const QString& program, const QStringList& arguments,
 int ChildProcess::waitForEnd(Millis limit, const Location& at)
 {
     if (!waitUntil([&] { return !isRunning(); }, limit, at)) {
-        ADD_FAILURE_AT(at.file, at.line)
+        ADD_FAILURE_AT(at.file_name(), static_cast<int>(at.line()))
             << m_process.program().toStdString()
             << " did not end; it said: " << output().toStdString() << '\n'
             << errors().toStdString();

@@ -27,7 +27,7 @@ namespace detail {
 
 void reportTimeout(const char* what, Millis limit, const Location& at)
 {
-    ADD_FAILURE_AT(at.file, at.line)
+    ADD_FAILURE_AT(at.file_name(), static_cast<int>(at.line()))
         << "waited " << limit.count() * slowness() << " ms for " << what;
 }
 

@@ -8,20 +8,14 @@
 
 #include <functional>
 #include <optional>
+#include <source_location>
 #include <tuple>
 #include <vector>
 
 namespace quorate::test {
 
-/// Where a wait stands, for its failure. (clang 14 has no std::source_location with g++'s library.)
-struct Location {
-    const char* file;
-    int line;
-    static Location current(const char* file = __builtin_FILE(), int line = __builtin_LINE())
-    {
-        return {file, line};
-    }
-};
+/// Where a wait stands, for its failure.
+using Location = std::source_location;
 
 /// The limit of a wait that has none of its own. A limit is there to find what hangs, not what is
 /// slow: each one below is multiplied by QUORATE_TEST_SLOWNESS, which the build sets.

@@ -55,7 +55,7 @@ const std::vector<Ban>& asyncBans()
         {"dialog-exec", R"(\b\w*([dD]ialog|[mM]enu|[bB]ox|[wW]izard)\w*(\.|->)exec\()",
          "no nested event loops: open() and a signal", Reading::Code, inProgram},
         {"coroutine", R"(\bco_(await|return|yield)\b)",
-         "g++ 12 destroys their arguments twice: use the Async helpers", Reading::Code, everywhere},
+         "Qt 6.4 has no support for them: use the Async helpers", Reading::Code, everywhere},
         {"sleep", R"(\b(sleep_for|sleep_until|usleep|nanosleep)\b|\bQThread::m?sleep\()",
          "wait for the event itself: a signal, an Async, waitUntil() in tests", Reading::Code,
          everywhere},

@@ -29,6 +29,7 @@ build_without_apt() { # work folder
   mount --mkdir -t tmpfs none "$1/no-apt"
   cp -rs /usr/bin "$1/no-apt/bin"
   rm "$1"/no-apt/bin/{apt,dpkg}*
+  ln -sf "$(command -v g++)" "$(command -v cmake)" "$1/no-apt/bin"
   for folder in build /usr/lib/*/cmake /usr/include/protozero; do
     mount -t tmpfs none "$folder"
   done

@@ -23,11 +23,21 @@ cache=$work
 source tests/lab/lib/host-image.sh
 die() { fail "$@"; }
 
-# A Debian 13 with nothing but git and sudo, whose user op has a copy of this checkout.
+# Debian 13 has neither GCC 16 nor CMake 4.4.
+install_toolchain() {
+  micromamba create -q -y -p "$root/opt/tools" --override-channels -c conda-forge gxx_impl_linux-64=16 cmake=4.4 >/dev/null
+  ln -s /opt/tools/bin/{cmake,cpack,ctest} "$root/usr/local/bin"
+  ln -s /opt/tools/lib/libstdc++.so.6 "$root/usr/local/lib"
+  install /dev/stdin "$root/usr/local/bin/g++" <<<$'#!/bin/sh\nexec /opt/tools/bin/x86_64-conda-linux-gnu-g++ --sysroot=/ "$@"'
+  in_root ldconfig
+}
+
+# A Debian 13 with nothing but those, git and sudo, whose user op has a copy of this checkout.
 use_debian_13() {
   root=$work/trixie
   if [[ ! -d $root ]]; then
     make_root trixie sudo git
+    install_toolchain
     in_root useradd -m -s /bin/bash op
     echo 'op ALL=(ALL) NOPASSWD: ALL' >"$root/etc/sudoers.d/op"
   fi
@@ -98,14 +108,12 @@ keep_pictures() { # user, name
   cp -r "$root/home/$1/pictures" "$results/$2"
 }
 
-# The install page must name the newest versions of glibc and libstdc++ that any file asks for.
-expect_documented_versions() { # folder
-  local library newest
-  for library in GLIBC GLIBCXX; do
-    newest=$(find "$1" -type f -exec readelf --version-info {} + 2>/dev/null | grep -oP "Name: ${library}_\K[0-9.]+" | sort -V | tail -n 1) || true
-    [[ -n $newest ]] || fail "no file in the archive asks for a version of $library"
-    grep -qP "(?i)${library}[ _]\Q$newest\E\b" docs/install.md || fail "docs/install.md does not name $library $newest"
-  done
+# The install page must name the newest version of glibc that any file asks for.
+expect_documented_glibc() { # folder
+  local newest
+  newest=$(find "$1" -type f -exec readelf --version-info {} + 2>/dev/null | grep -oP 'Name: GLIBC_\K[0-9.]+' | sort -V | tail -n 1) || true
+  [[ -n $newest ]] || fail "no file in the archive asks for a version of glibc"
+  grep -qP "glibc \Q$newest\E\b" docs/install.md || fail "docs/install.md does not name glibc $newest"
 }
 
 try_archive() { # release
@@ -115,7 +123,7 @@ try_archive() { # release
   copy_archive
   as_new_user bare
   expect_in_pdf "$root/home/bare/report/report.pdf" 14.2.0
-  expect_documented_versions "$root/home/bare/my programs"
+  expect_documented_glibc "$root/home/bare/my programs"
   in_root unshare --net /tmp/steps.sh foreign_authorities || fail "the CAs of other distributions"
   apt_get install --no-install-recommends xvfb xauth fontconfig ca-certificates openssh-client dbus-daemon dbus-bin gnome-keyring
   as_new_user workstation

@@ -329,7 +329,7 @@ void ExchangeDialog::showFooter()
 BarActions ExchangeDialog::bannerActions()
 {
     BarActions actions;
-    const auto offer = [&actions](const char* name, const QString& title, auto run) {
+    const auto offer = [&actions](const char* name, const QString& title, const auto& run) {
         actions.push_back({QLatin1String(name), title, run, BarAction::Rank::Beside});
     };
     const service::ClusterService* cluster = m_context.clusters.service(m_work.cluster());

@@ -6,6 +6,7 @@
 namespace quorate::platform::described {
 
 /// SSH has its own trust and accounts. Only the HTTPS port of a definition is reached beforehand.
+// NOLINTNEXTLINE(misc-use-internal-linkage): core/platform/Registration.cpp declares it
 Registration registration(const Surroundings& around)
 {
     Registration out;

@@ -31,8 +31,11 @@ Async<std::vector<ClientAttempt>> NodeProbes::collect(const NodeId& /*source*/, 
             [this, out, open, askedAt = m_nodes->clock().now()](const Result<Observation>& seen) {
                 const bool isServed =
                     seen && seen->self.state == NodeState::Ready && seen->cluster.leader;
-                if (*open > 0 && (isServed || --*open == 0)) {
-                    *open = 0;
+                if (*open == 0) {
+                    return;
+                }
+                *open = isServed ? 0 : *open - 1;
+                if (*open == 0) {
                     out.resolve(note(isServed, askedAt));
                 }
             });

@@ -507,6 +507,7 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     copyHead(plan, procedure, snapshot, options);
     const quorum::Assessment assessment = quorum::assess(snapshot, snapshot.takenAt, plan.policy);
     std::vector<NodeId> voters;
+    voters.reserve(assessment.verdicts.size());
     for (const quorum::VoterVerdict& verdict : assessment.verdicts) {
         voters.push_back(verdict.node);
     }

@@ -141,11 +141,12 @@ bool isWellFormed(const Plan& plan, const ClusterSnapshot& snapshot)
     };
     int number = 0;
     for (const PlanStep& step : plan.steps) {
+        ++number;
         const bool needsNode = step.kind == StepKind::Gate || step.kind == StepKind::WaitBack
                                || step.when != When::Always || !step.data.ifFact.isEmpty()
                                || !step.data.unlessFact.isEmpty()
                                || (step.takesVoterAway && step.span != Span::Outage);
-        if (step.id.value.toInt() != ++number || (step.node ? !isPlanned(*step.node) : needsNode)
+        if (step.id.value.toInt() != number || (step.node ? !isPlanned(*step.node) : needsNode)
             || (step.isProof && number == 1)) {
             return false;
         }

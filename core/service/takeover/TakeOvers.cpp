@@ -58,7 +58,7 @@ private:
     }
 
     template <typename T, typename Next>
-    void after(Async<T> answer, Next next)
+    void after(Async<T> answer, const Next& next)
     {
         deliver(std::move(answer), this, [this, next](const Result<T>& result) {
             if (!m_cluster || m_request.stop.stop_requested()) {

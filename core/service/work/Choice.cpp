@@ -45,7 +45,7 @@ std::optional<ProcedureId> procedureForPackage(const std::vector<Procedure>& pro
             fitting.push_back(each.id);
         }
     }
-    const ProcedureId standard{cluster.system.id + QLatin1String("-upgrade")};
+    ProcedureId standard{cluster.system.id + QLatin1String("-upgrade")};
     if (std::ranges::count(fitting, standard) > 0) {
         return standard;
     }

@@ -21,8 +21,6 @@ from typing import NamedTuple
 ROOT = Path(__file__).resolve().parents[3]
 FOLDERS = ("app", "core", "ui")
 NOT_FOR_MACOS = re.compile(r"core/os/(Linux|Windows)|app/screenshots/")
-# CMake adds this for a clang that has the warning, but BUILD was configured with an older one.
-NEWER_CLANG_OPTION = "-Wno-missing-designated-field-initializers"
 # With the availability annotations, libc++ refuses what the oldest macOS' own copy of it lacks.
 LIBCXX_SETTINGS = """ABI_NAMESPACE=__1 ABI_VERSION=1 HARDENING_MODE=_LIBCPP_HARDENING_MODE_NONE HAS_FILESYSTEM HAS_LOCALIZATION
     HAS_MONOTONIC_CLOCK HAS_RANDOM_DEVICE HAS_TERMINAL HAS_THREADS HAS_UNICODE HAS_VENDOR_AVAILABILITY_ANNOTATIONS
@@ -60,7 +58,7 @@ def compiler(tools: Path) -> list[str]:
     folders = [zig / name for name in ("libcxx/include", "libcxxabi/include", "include", "libc/include/any-macos-any")]
     folders += [qt, *(qt / f"Qt{module}" for module in ("Charts", "Core", "Gui", "Network", "Sql", "Svg", "Widgets"))]
     folders += [tools / "headers", *(tools / "headers").glob("*-linux-gnu")]
-    command = [str(tools / "zig/bin/zig"), "clang", f"--target=arm64-apple-macos{oldest}", "-std=c++20", "-nostdinc", "-DQT_NO_OPENGL"]
+    command = [str(tools / "zig/bin/zig"), "clang", f"--target=arm64-apple-macos{oldest}", "-std=c++23", "-nostdinc", "-DQT_NO_OPENGL"]
     # A message that Foundation does not know would otherwise compile, and crash when it is sent.
     command.append("-Werror=objc-method-access")
     return command + [f"-D_LIBCPP_{word}" for word in LIBCXX_SETTINGS.split()] + [f"-isystem{folder}" for folder in folders]
@@ -70,7 +68,7 @@ def compiles(command: list[str], unit: Unit) -> bool:
     with tempfile.TemporaryDirectory() as folder:
         joined = Path(folder, "unit" + unit.sources[0].suffix)
         joined.write_text("".join(f'#include "{source}"\n' for source in unit.sources))
-        words = [*command, *unit.options, NEWER_CLANG_OPTION, "-c", str(joined), "-o", str(joined.with_suffix(".o"))]
+        words = [*command, *unit.options, "-c", str(joined), "-o", str(joined.with_suffix(".o"))]
         result = subprocess.run(words, check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     print(result.stdout, end="", flush=True)
     return result.returncode == 0

@@ -29,6 +29,9 @@ public:
         m_process.setChildProcessModifier([name = QByteArray(::ptsname(m_terminal))] {
             ::setsid();
             const int own = ::open(name.constData(), O_RDWR | O_CLOEXEC);
+            if (own < 0) {
+                ::_exit(EXIT_FAILURE);
+            }
             ::ioctl(own, TIOCSCTTY, 0);
             for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
                 ::dup2(own, stream);

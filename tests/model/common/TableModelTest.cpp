@@ -22,7 +22,7 @@ using Model = SnapshotTableModel<Row>;
 
 std::vector<Column<Row>> columns()
 {
-    std::vector<Column<Row>> columns; // pushed one by one: g++ 12.2 fails on the list of them
+    std::vector<Column<Row>> columns;
     columns.push_back(
         {.info = {.id = QStringLiteral("name"), .title = QStringLiteral("Name")},
          .text = [](const Row& row) { return QStringLiteral("node-%1").arg(row.id); }});

@@ -75,6 +75,7 @@ TEST(Streams, AStalledReaderGetsWhatFitsInOrder)
     const test::TempDir folder;
     const QByteArray reader =
         "cd '" + folder.path().toUtf8() + "'; until [ -e go ]; do sleep 0.05; done; cat >read";
+    // NOLINTNEXTLINE(bugprone-command-processor): the reader is a shell script
     std::FILE* stream = popen(reader.constData(), "w");
     ASSERT_NE(stream, nullptr);
     const QByteArray moreThanAPipe(2'000'000, 'x');

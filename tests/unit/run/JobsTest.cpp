@@ -333,6 +333,7 @@ TEST(Jobs, OutputIsShownLiveAndKeptInTheJournal)
     failJob(bench, "job-lost");
 
     std::vector<JournalRecord> records;
+    records.reserve(bench.journal.size());
     for (const RunEvent& each : bench.journal) {
         records.push_back(
             recordsFor(records.empty() ? nullptr : &records.back(), each, {}).front());

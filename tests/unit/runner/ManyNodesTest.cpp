@@ -99,7 +99,7 @@ TEST(BoundVariables, AreThoseThatTheScriptMentions)
 {
     const Variables available{{u"a"_s, {}}, {u"ab"_s, {}}, {u"a_1"_s, {}}, {u"b"_s, {}}};
     const QString letters = u"$${}ab_1 ä"_s;
-    std::mt19937 random(1); // NOLINT(cert-msc32-c,cert-msc51-cpp): the same scripts in every run
+    std::mt19937 random(1); // NOLINT(bugprone-random-generator-seed): the same scripts in every run
     for (int round = 0; round < 2000; ++round) {
         act::Command command;
         for (int length = 0; length < 8; ++length) {

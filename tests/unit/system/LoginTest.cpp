@@ -14,7 +14,7 @@ using test::waitFor;
 TEST(ShellQuote, ARealShellReadsRandomWordsBackUnchanged)
 {
     const QByteArray alphabet = "'\"\\$`\n\r\t !#&()*;<>?[]{}|~=-a\x01\x7f\x81\x88\xff";
-    std::mt19937 random(1);
+    std::mt19937 random(1); // NOLINT(bugprone-random-generator-seed): the same in every run
     QByteArray script = "printf '%s\\0'";
     QByteArray expected;
     for (int count = 0; count < 5000; ++count) {

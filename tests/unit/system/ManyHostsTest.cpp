@@ -260,7 +260,7 @@ TEST(LargeSnapshot, ItGrowsWithTheNodesAndGivesTheVerdictsOfFullViews)
 
 TEST(LargeRecord, ThatOfAThousandNodesFitsAndReadsBack)
 {
-    std::mt19937 random(1); // NOLINT(cert-msc32-c,cert-msc51-cpp): the same times in every run
+    std::mt19937 random(1); // NOLINT(bugprone-random-generator-seed): the same times in every run
     RunRecord record{.epoch = {RunId{u"r1"_s}, 1, RunId{u"r1"_s}}};
     QJsonArray checkpoints;
     TimePoint at(std::chrono::years(57));

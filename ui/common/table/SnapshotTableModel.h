@@ -8,8 +8,7 @@
 
 namespace quorate::ui {
 
-/// Describes one column. Only `info` and `text` are required. Push columns one by one: a braced
-/// list of them causes an internal compiler error in g++ 12.2.
+/// Describes one column. Only `info` and `text` are required.
 template <typename Row>
 struct Column {
     ColumnInfo info{};

@@ -52,7 +52,7 @@ std::function<void()> addNameConsent(PlainDialog& dialog, const ClusterIdentity&
     field->setPlaceholderText(field->accessibleName());
     dialog.addWidget(field);
     field->setVisible(!name.isEmpty());
-    const auto judge = [=, &accept] {
+    auto judge = [=, &accept] {
         accept.setEnabled(field->text().trimmed() == name && isAllowed());
     };
     QObject::connect(field, &QLineEdit::textChanged, &accept, judge);

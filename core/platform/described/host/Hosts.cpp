@@ -178,7 +178,7 @@ Result<NodeId> Hosts::anyOfKind(const QString& kind, const NodeId& preferred)
 
 Result<NodeId> Hosts::otherHost(const QString& name)
 {
-    const NodeId id{name};
+    NodeId id{name};
     const auto host = nodeOfHost(name);
     if (!host) {
         return fail(host.error());

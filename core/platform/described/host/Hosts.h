@@ -133,17 +133,17 @@ public:
     /// Calls `next` with the result, good or bad, and returns what that returns. Cancelled, without
     /// the call, once this object is destroyed.
     template <typename U, typename T, typename Next>
-    [[nodiscard]] Async<U> then(QFuture<Result<T>> first, Next next)
+    [[nodiscard]] Async<U> then(QFuture<Result<T>> first, const Next& next)
     {
         const Resolver<U> out;
         deliver(std::move(first), this,
-                [out, next](Result<T> result) { out.resolve(next(std::move(result))); });
+                [out, next](Result<T>&& result) { out.resolve(next(std::move(result))); });
         return out.future();
     }
 
     /// Like `then`, for all of several results.
     template <typename U, typename T, typename Next>
-    [[nodiscard]] Async<U> thenAll(std::vector<QFuture<Result<T>>> several, Next next)
+    [[nodiscard]] Async<U> thenAll(std::vector<QFuture<Result<T>>> several, const Next& next)
     {
         using Results = std::vector<Result<T>>;
         const auto wrap = [](const Results& results) { return Result<Results>(results); };

@@ -219,6 +219,7 @@ Async<std::vector<HostUpdates>> Inspector::updates(const NodeId& node, const QSt
         }),
         [this, node, count = actions.size()](Result<PollOutput> read) {
             std::vector<HostUpdates> each;
+            each.reserve(static_cast<std::size_t>(count));
             for (qsizetype at = 0; at < count; ++at) {
                 each.push_back(read ? updatesIn(m_hosts, node, read->answers[QString::number(at)])
                                     : HostUpdates{.node = node, .problem = read.error().message});

@@ -73,7 +73,7 @@ Async<std::optional<Lease>> HostLeases::onEveryNode(const QByteArray& script)
             }
             bool anyDone = false;
             for (const Result<ssh::Output>& result : results) {
-                if (const auto lease = result ? leaseIn(result->text) : std::nullopt) {
+                if (auto lease = result ? leaseIn(result->text) : std::nullopt) {
                     return lease;
                 }
                 anyDone = anyDone || (result && result->status == 0);

@@ -9,6 +9,7 @@ namespace {
 QString withoutSecrets(const QByteArray& errors, const ExecSpec& spec)
 {
     std::vector<SecretPtr> secrets;
+    secrets.reserve(spec.environment.size());
     for (const auto& variable : spec.environment) {
         secrets.push_back(variable.second);
     }
