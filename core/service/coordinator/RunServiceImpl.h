@@ -3,6 +3,7 @@
 
 #include "core/service/coordinator/LeftLeases.h"
 #include "core/service/coordinator/RunAdmission.h"
+#include "core/service/runner/Runner.h"
 #include "core/service/takeover/TakeOvers.h"
 
 #include <QTimer>
@@ -10,8 +11,6 @@
 #include <map>
 
 namespace quorate::service {
-
-class Runner;
 
 /// The stored runs. One process drives a run and holds `<home>/run-<id>.lock` while it does. A run
 /// with no driver is shown as interrupted. A run driven by another process is shown from its
