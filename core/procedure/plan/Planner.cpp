@@ -507,10 +507,8 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     copyHead(plan, procedure, snapshot, options);
     const quorum::Assessment assessment = quorum::assess(snapshot, snapshot.takenAt, plan.policy);
     std::vector<NodeId> voters;
-    voters.reserve(assessment.verdicts.size());
-    for (const quorum::VoterVerdict& verdict : assessment.verdicts) {
-        voters.push_back(verdict.node);
-    }
+    std::ranges::transform(assessment.verdicts, std::back_inserter(voters),
+                           &quorum::VoterVerdict::node);
     plan.voters = assessment.voters;
     plan.kinds = assessment.kinds;
     plan.unlistedVoters = assessment.unlistedVoters;
