@@ -35,6 +35,8 @@ foreach(name IN LISTS twice_FILENAMES)
   list(APPEND libraries ${library})
 endforeach()
 list(APPEND libraries ${loaded_by_name})
+# The loader may prefer a compiler's own copy, such as its libgomp. Debian's libraries were built for Debian's.
+list(TRANSFORM libraries REPLACE ".*/(lib(gomp|atomic)\\.so[^/]*)$" "${system_libraries}/\\1")
 file(INSTALL ${libraries} DESTINATION ${private} FOLLOW_SYMLINK_CHAIN)
 
 set(packages)

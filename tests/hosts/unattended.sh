@@ -23,8 +23,7 @@ follow_guide() { # text
 
 install_server_package() {
   local deb dependencies
-  cpack --config "${quoratectl%/bin/*}/CPackConfig.cmake" -B packages -D CPACK_COMPONENTS_ALL=quoratectl \
-    -D CPACK_DEBIAN_COMPRESSION_TYPE=gzip
+  cpack --config "${quoratectl%/bin/*}/CPackConfig.cmake" -B packages -G DEB -D CPACK_DEBIAN_COMPRESSION_TYPE=gzip
   deb=$(echo packages/quoratectl_*.deb)
   mapfile -t dependencies < <(dpkg-deb --field "$deb" Depends | tr , '\n' | awk '{ print $1 }')
   lab install "$server" "${dependencies[@]}"
