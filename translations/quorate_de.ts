@@ -29927,8 +29927,8 @@ Weitere Hilfe
         <translation>Die Prüfungen haben mehr gefunden, als Sie akzeptiert haben: %1</translation>
     </message>
     <message>
-        <source>Create the plan again</source>
-        <translation>Erstellen Sie den Plan neu</translation>
+        <source>Run the checks again</source>
+        <translation>Führen Sie die Prüfungen erneut aus</translation>
     </message>
 </context>
 <context>
@@ -29995,6 +29995,25 @@ Weitere Hilfe
     <message>
         <source>Quorate: a run is scheduled</source>
         <translation>Quorate: Ein Lauf ist geplant</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::app::ClockRestart</name>
+    <message>
+        <source>This computer&apos;s clock was set back</source>
+        <translation>Die Uhr dieses Computers wurde zurückgestellt</translation>
+    </message>
+    <message>
+        <source>Restart Quorate</source>
+        <translation>Quorate neu starten</translation>
+    </message>
+    <message>
+        <source>Not now</source>
+        <translation>Nicht jetzt</translation>
+    </message>
+    <message>
+        <source>Until it restarts, Quorate shows and records times by the former clock.</source>
+        <translation>Bis zum Neustart zeigt und speichert Quorate Zeiten nach der bisherigen Uhr.</translation>
     </message>
 </context>
 <context>

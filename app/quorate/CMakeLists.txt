@@ -5,6 +5,7 @@ quorate_library(NAME program
     AlertSound.cpp
     Background.cpp
     Background.h
+    ClockRestart.cpp
     DesktopNotice.cpp
     Instance.cpp
     Instance.h

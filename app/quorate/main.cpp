@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quorate/Background.h"
+#include "app/quorate/ClockRestart.h"
 #include "app/quorate/DemoDriver.h"
 #include "app/quorate/Instance.h"
 #include "core/base/Log.h"
@@ -151,6 +152,22 @@ void startDemo(const Arguments& arguments, ui::MainWindow& window, service::Serv
     driver->start();
 }
 
+void followArguments(const Arguments& arguments, ui::MainWindow& window, service::Services& all)
+{
+    if (!arguments.clusterFile.isEmpty()) {
+        window.openConnectDialog(arguments.clusterFile);
+    }
+    if (!arguments.demoFolder.isEmpty()) {
+        startDemo(arguments, window, all);
+    }
+    if (arguments.firstPaint) {
+        QTimer::singleShot(0, &window, [&window] {
+            window.repaint();
+            QApplication::exit(0);
+        });
+    }
+}
+
 /// A program that the Finder or the Dock has started lacks what the user's shell exports.
 void completeEnvironment()
 {
@@ -185,6 +202,7 @@ int main(int argc, char** argv)
 
     const log::StreamWriter writer;
     const log::LogFile logFile(arguments.home, QStringLiteral("quorate"), arguments.verbose);
+    app::ClockRestart clockRestart(arguments.home);
     app::Instance instance(arguments.home);
     if (instance.handOver(arguments.clusterFile)) {
         return 0;
@@ -217,6 +235,7 @@ int main(int argc, char** argv)
     all.setPrompter(ui::makePrompter(theme, &window));
     dialogs.setParent(&window);
     all.certificates().watch();
+    clockRestart.watch(window, dialogs);
     QObject::connect(&background, &app::Background::finished, &app, &QApplication::quit);
     QObject::connect(&instance, &app::Instance::requested, &background, [&](const QString& file) {
         background.showWindow();
@@ -225,17 +244,6 @@ int main(int argc, char** argv)
         }
     });
     window.show();
-    if (!arguments.clusterFile.isEmpty()) {
-        window.openConnectDialog(arguments.clusterFile);
-    }
-    if (!arguments.demoFolder.isEmpty()) {
-        startDemo(arguments, window, all);
-    }
-    if (arguments.firstPaint) {
-        QTimer::singleShot(0, &window, [&window] {
-            window.repaint();
-            QApplication::exit(0);
-        });
-    }
+    followArguments(arguments, window, all);
     return QApplication::exec();
 }

@@ -42,8 +42,6 @@ TimePoint SystemClock::now() const
     return steady + stepped;
 }
 
-bool SystemClock::wasSetBack() const { return now() - wallTime() > kClockStepMin; }
-
 TimePoint SystemClock::awakeSince() const
 {
     if (!m_heart) {
@@ -64,6 +62,19 @@ void SystemClock::beat() const
         m_awakeSince = present;
     }
     m_lastBeat = present;
+}
+
+void whenClockIsSetBack(QObject* context, std::function<bool()> restart)
+{
+    auto* timer = new QTimer(context);
+    timer->setTimerType(Qt::VeryCoarseTimer);
+    timer->callOnTimeout(
+        [timer, restart = std::move(restart), clock = std::make_shared<SystemClock>()] {
+            if (clock->now() - wallTime() > kClockStepMin && restart()) {
+                timer->stop();
+            }
+        });
+    timer->start(kBeat);
 }
 
 } // namespace quorate

@@ -4,8 +4,10 @@
 #include "core/base/Time.h"
 
 #include <atomic>
+#include <functional>
 #include <memory>
 
+class QObject;
 class QTimer;
 
 namespace quorate {
@@ -35,8 +37,6 @@ public:
     ~SystemClock() override;
     [[nodiscard]] TimePoint now() const override;
     [[nodiscard]] TimePoint awakeSince() const override;
-    /// Whether the wall clock is now behind this one. Only a new process can follow that.
-    [[nodiscard]] bool wasSetBack() const;
 
 private:
     void beat() const;
@@ -48,6 +48,10 @@ private:
     mutable TimePoint m_lastBeat;
     mutable TimePoint m_awakeSince;
 };
+
+/// Only a restart follows a wall clock that was set back. Once that has happened, this calls
+/// `restart` every few seconds, until it returns true or `context` is destroyed.
+void whenClockIsSetBack(QObject* context, std::function<bool()> restart);
 
 /// A clock that is advanced by hand.
 class ManualClock final : public Clock {

@@ -56,7 +56,9 @@ QString hiddenSecrets(QString text)
     for (const QRegularExpression& rule : rules) {
         text.replace(rule, QStringLiteral("\\1[redacted]"));
     }
-    return text;
+    // A number in JSON needs quotes when it is replaced. A shorter one is a flag or a count.
+    static const QRegularExpression number = secretAfter(R"re((LABEL"\s*:\s*)\d{4,}(?=\s*[,}]))re");
+    return text.replace(number, QStringLiteral("\\1\"[redacted]\""));
 }
 
 } // namespace quorate

@@ -49,9 +49,9 @@ std::vector<TextList> settingRows(const systems::Definition& definition, const C
 {
     std::vector<std::vector<HostSetting>> hosts;
     hosts.reserve(reports.size());
+    const systems::Definition sized = systems::forHostsOf(definition, file);
     for (size_t host = 0; host < reports.size(); ++host) {
-        hosts.push_back(systems::hostSettings(systems::forHostsOf(definition, file),
-                                              reports[host].findings, file.settings,
+        hosts.push_back(systems::hostSettings(sized, reports[host].findings, file.settings,
                                               file.nodes[host].settings));
     }
     std::vector<TextList> rows;
@@ -98,13 +98,13 @@ void printHostReports(const systems::Definition& definition, const ClusterFile& 
 QJsonArray hostReportsJson(const systems::Definition& definition, const ClusterFile& file,
                            const std::vector<service::HostReport>& reports)
 {
+    const systems::Definition sized = systems::forHostsOf(definition, file);
     QJsonArray hosts;
     for (size_t host = 0; host < reports.size(); ++host) {
         const service::HostReport& report = reports[host];
         QJsonArray settings;
-        for (const HostSetting& setting :
-             systems::hostSettings(systems::forHostsOf(definition, file), report.findings,
-                                   file.settings, file.nodes[host].settings)) {
+        for (const HostSetting& setting : systems::hostSettings(
+                 sized, report.findings, file.settings, file.nodes[host].settings)) {
             settings.append(QJsonObject{{QStringLiteral("id"), setting.id},
                                         {QStringLiteral("value"), setting.value},
                                         {QStringLiteral("source"), sourceWord(setting.source)}});

@@ -87,7 +87,7 @@ Result<void> checkNoFurtherLoss(const procedure::Plan& plan,
             return fail(ErrorKind::Precondition, QStringLiteral("warning-changed"),
                         Text::tr("The checks have found more than you accepted: %1")
                             .arg(findingText(result)),
-                        Text::tr("Create the plan again"));
+                        Text::tr("Run the checks again"));
         }
     }
     return {};

@@ -41,9 +41,12 @@ quorate_test(NAME ctl_fault_matrix IN integration_tests LABEL integration SHARDS
 # The daily faults: a node that cannot be asked, a failed operation, a node that stays away and a harmless fault.
 quorate_rare_cases(ctl_fault_matrix */hang */garbage */http500 */returnsold */verifyfails */slow)
 if(LINUX)
-  add_test(NAME ctl_full_disk COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/full-disk.sh $<TARGET_FILE:quoratectl>)
-  set_tests_properties(ctl_full_disk PROPERTIES LABELS integration TIMEOUT 300 SKIP_RETURN_CODE 77)
-  file(APPEND ${quorate_test_list} "ctl_full_disk integration quoratectl\n")
+  foreach(script IN ITEMS full-disk wrong-clock)
+    string(REPLACE - _ name ctl_${script})
+    add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${script}.sh $<TARGET_FILE:quoratectl>)
+    set_tests_properties(${name} PROPERTIES LABELS integration TIMEOUT 400 SKIP_RETURN_CODE 77)
+    file(APPEND ${quorate_test_list} "${name} integration quoratectl\n")
+  endforeach()
   quorate_test(NAME ctl_workstation IN integration_tests LABEL integration
     SOURCES WorkstationTest.cpp
     LINKS quorate::ctl_driver quorate::power Qt6::DBus

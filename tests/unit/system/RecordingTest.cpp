@@ -55,6 +55,8 @@ TEST(Recording, RedactsSecretsAndNothingElse)
           "curl -u 'me:two tail'", R"({'password': "it's tail"})", "secret: >\n  a\n  tail\n"}) {
         EXPECT_FALSE(hiddenSecrets(test::text(text)).contains(u"tail")) << text;
     }
+    EXPECT_EQ(hiddenSecrets(uR"({"password": 190276, "has_token": 1, "port": 5432})"_s),
+              uR"({"password": "[redacted]", "has_token": 1, "port": 5432})"_s);
 }
 
 TEST(Recording, KeepsEveryCharacterOfAnAnswer)

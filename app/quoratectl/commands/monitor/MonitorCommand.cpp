@@ -10,7 +10,6 @@
 #include "core/service/alert/WatchLock.h"
 
 #include <QSettings>
-#include <QTimer>
 
 namespace quorate::ctl {
 namespace {
@@ -98,24 +97,20 @@ void monitor(Session& session)
                      [&session] { endAfterAlerts(session, kDone); });
 }
 
-/// A clock never goes back, so the monitor begins anew when the computer's time has been set back.
+/// Restarts the monitor whenever the computer's clock is set back.
 int monitorByWallClock(const Arguments& arguments)
 {
-    constexpr int kBeginAnew = -1;
+    constexpr int kRestart = -1;
     const Handler once = inSession([](Session& session) {
-        auto* timer = new QTimer(&session);
-        timer->callOnTimeout([&session, timer, clock = std::make_shared<SystemClock>()] {
-            if (clock->wasSetBack()) {
-                timer->stop();
-                printError(Text::tr("This computer's clock was set back. The monitor restarts."));
-                endAfterAlerts(session, kBeginAnew);
-            }
+        whenClockIsSetBack(&session, [&session] {
+            printError(Text::tr("This computer's clock was set back. The monitor restarts."));
+            endAfterAlerts(session, kRestart);
+            return true;
         });
-        timer->start(Seconds(2));
         monitor(session);
     });
-    int code = kBeginAnew;
-    while (code == kBeginAnew) {
+    int code = kRestart;
+    while (code == kRestart) {
         code = once(arguments);
     }
     return code;
