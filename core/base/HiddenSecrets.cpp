@@ -39,15 +39,16 @@ QString hiddenSecrets(QString text)
         secretAfter(R"re((\bstats +auth +[^\s:]+:|\binsecure-password +)[^\s"]+)re"),
         secretAfter(R"re((\b(?:mysql|mariadb)[\w-]* [^\n]*?(?<= )(?-i:-p))[^\s"]+)re"),
         secretAfter(R"re(((?<!\S)(?:-u|--user)[\s=]+(["'])[\w.@-]+:)[^\n]+?(?=\2))re"),
-        secretAfter(R"re((--[\w-]*LABEL +(["']))[^\n]+?(?=\2))re"),
+        secretAfter(R"re(((?<!-)--[\w-]*LABEL +(["']))[^\n]+?(?=\2))re"),
         secretAfter(R"re((LABEL\\" *: *\\").+?(?=\\"))re"),
         secretAfter(
-            R"re((^[ \t-]*[\w./-]*LABEL(?: *[:=]|\t)[ \t]*+)(?![|>][+-]?\r?$)VALUE[^\r\n]+)re"),
+            R"re((^(?:[ \t-]*[ \t])?[\w./-]*LABEL(?: *[:=]|\t)[ \t]*+)(?![|>][+-]?\r?$)VALUE[^\r\n]+)re"),
         secretAfter(
-            R"re((^[ \t]*(?:requirepass|masterauth|auth_pass)\s+|--[\w-]*LABEL\s+)[^\s"'-][^\s"]*)re"),
+            R"re((^[ \t]*(?:requirepass|masterauth|auth_pass)\s+|(?<!-)--[\w-]*LABEL\s+)[^\s"'-][^\s"]*)re"),
         secretAfter(
             R"re((LABEL(?:=|: +| += +))(?![|>][+-]?\r?$)VALUE(?:''[^'\s][^'\n]*''|'(?:''|[^'\n])*'|\\".*?\\"|"(?![,}\]])[^"\n]*"|(?:[^\s"'&\\]|\\(?![nrt"\\])|&(?![\w.-]+=))++))re"),
-        secretAfter(R"re((://[^\s/:"]*:)(?!\d+[/,])[^\s"]+?(?=@[^\s"@]*(?:[\s",/]|$)))re"),
+        secretAfter(
+            R"re((://[^\s/:"]*:)(?!\d+[/,])(?:[^\s"]+?(?=@[^\s"@]*(?:[\s",/]|$))|[^\s"]*+(*SKIP)(*F)))re"),
         secretAfter(R"re(((?<!\S)(?:-u|--user)[\s=]+["']?[\w.@-]+:)[^\s"']+)re"),
         secretAfter(R"((\b(?:bearer|authorization"?: *"?(?:basic|token)) +)[\w.~+/=-]{8,})"),
         secretAfter(R"((https?://)[\w-]{20,}(?=@))"),

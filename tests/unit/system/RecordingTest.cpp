@@ -55,6 +55,13 @@ TEST(Recording, RedactsSecretsAndNothingElse)
           "curl -u 'me:two tail'", R"({'password': "it's tail"})", "secret: >\n  a\n  tail\n"}) {
         EXPECT_FALSE(hiddenSecrets(test::text(text)).contains(u"tail")) << text;
     }
+    // A pattern that backtracks too much gives up, and would then hide nothing.
+    for (const QString& filler : {u"-"_s, u"a://b:"_s}) {
+        const QString text =
+            filler.repeated(170'000)
+            + u"\nx --password tail\n- token\ttail\nhttp://a:tail@b --token 'tail'";
+        EXPECT_FALSE(hiddenSecrets(text).contains(u"tail")) << filler.toStdString();
+    }
     EXPECT_EQ(hiddenSecrets(uR"({"password": 190276, "has_token": 1, "port": 5432})"_s),
               uR"({"password": "[redacted]", "has_token": 1, "port": 5432})"_s);
 }
