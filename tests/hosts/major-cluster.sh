@@ -4,6 +4,7 @@
 
 readonly to_17=(upgrade --component postgresql --to 17 --yes)
 readonly outage=(--accept outage --accept users-cut-off)
+without_backup=(--accept no-backup)
 readonly patronictl='patronictl -c /etc/patroni/config.yml'
 
 # The statements come from the standard input.
@@ -36,4 +37,4 @@ start_old() { # hosts layout [scale]
   fill "${3:-1}"
 }
 
-upgrade() { with_stabilisation "${1:?ctl or ctl_start}" "${to_17[@]}" "${outage[@]}" "${@:2}"; }
+upgrade() { with_stabilisation "${1:?ctl or ctl_start}" "${to_17[@]}" "${outage[@]}" "${without_backup[@]}" "${@:2}"; }

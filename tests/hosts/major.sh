@@ -77,6 +77,7 @@ rehearses() {
   on_each "$hosts" '! pg_lsclusters -h | grep ^17'
   exits 1 ctl "${to_17[@]}"
   expect_output 'rehearsal expects this outage: about [0-9]+ s'
+  expect_output 'no-backup'
 }
 
 keeps_replica() {

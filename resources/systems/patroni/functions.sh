@@ -514,7 +514,7 @@ postgres_exec_query() {
   connect_seconds=4 query_seconds=${2:-2}
   postgres_sign_in
   export PGCONNECT_TIMEOUT="$connect_seconds" PGAPPNAME=quorate \
-    PGOPTIONS="-c statement_timeout=${query_seconds}s -c search_path=pg_catalog" LC_ALL=C
+    PGOPTIONS="-c statement_timeout=${query_seconds}s -c search_path=pg_catalog ${session_options-}" LC_ALL=C
   patroni_lookup postgresql.database || option=postgres
   export PGDATABASE="${3:-$option}"
   postgres_exec psql -XwAtq -h "$host" -p "$number" -c "$1"
@@ -1109,25 +1109,3 @@ postgres_no_long_transactions() {
   long_seconds=15
   postgres_no_transactions "$long_seconds"
 }
-
-# UPDATE (true or false). Lists or updates the outdated extensions of every database.
-postgres_extensions() (
-  update_seconds=300 outdated='from pg_available_extensions where installed_version <> default_version'
-  databases=$(postgres_query 'select datname from pg_database where datallowconn and not pg_is_in_recovery()') || exit
-  [ -z "$databases" ] || printf '%s\n' "$databases" | while IFS= read -r database; do
-    found=$(postgres_query "select string_agg(format('%s %s to %s', name, installed_version, default_version), ', ')
-      $outdated" "$update_seconds" "$database") ||
-      {
-        [ "$1" != true ] || exit 1
-        printf '%s\n' "The extensions in $database were not checked."
-      }
-    [ -n "$found" ] || continue
-    [ "$1" = true ] || {
-      printf '%s\n' "Extensions that can be updated in $database: $found"
-      continue
-    }
-    postgres_query "do 'declare n name; begin for n in select name $outdated loop
-      execute format(''alter extension %I update'', n); end loop; end'" "$update_seconds" "$database" || exit
-    printf '%s\n' "Updated in $database: $found"
-  done
-)

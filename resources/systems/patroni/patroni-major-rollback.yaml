@@ -33,6 +33,7 @@ steps:
             nodes: $keep
             steps:
               - {do: run, action: major-promote, point-of-no-return: true, title: Promote the kept replica, expected: 10 s, limit: 30 min}
+              - {do: run, action: major-upgrade-stanza, title: Upgrade the stanza of pgBackRest if it is used, expected: 1 s, limit: 10 min}
         - on-nodes:
             except: $keep
             steps:
@@ -49,3 +50,6 @@ steps:
   - on-nodes:
       steps:
         - {do: run, action: major-delete-linked, title: Delete what the upgrade has left, expected: 2 s, limit: 60 min}
+  - on-nodes:
+      steps:
+        - {do: run, action: major-verify-archive, when: leader, title: Verify that the log is archived, expected: 2 s, limit: 10 min}

@@ -19,6 +19,7 @@ checks: [all-nodes-ready, no-disagreements, no-foreign-work, node-conditions]
 parameters:
   - {id: version, type: text, title: New major version, format: '[1-9][0-9]', example: "17"}
   - {id: keep, type: text, title: "Replica to keep on the old version for a rollback, or none (empty: Quorate chooses)", default: ""}
+  - {id: archive-command, type: text, title: "archive_command of the new version, with its own place (not needed for pgBackRest)", default: ""}
   - {id: update-extensions, type: flag, title: Update the extensions in every database afterwards, default: false}
   - {id: stabilisation, type: duration, title: How long the cluster must stay healthy afterwards (at least 10 s), default: 10 s}
   - {id: expected-outage, type: text, title: "Expected outage (empty: as rehearsed)", default: ""}
@@ -88,6 +89,7 @@ steps:
             nodes: leader
             steps:
               - {do: run, action: major-resume-patroni, closes: paused, title: Resume Patroni, expected: 2 s, limit: 2 min}
+              - {do: run, action: major-upgrade-stanza, title: Upgrade the stanza of pgBackRest if it is used, expected: 1 s, limit: 10 min}
               - {do: run, action: major-first-statistics, title: Collect rough statistics, expected: 3 s, limit: 12 h}
         - on-nodes:
             nodes: $keep
@@ -125,6 +127,7 @@ steps:
         - {do: run, action: major-verify, title: Verify the version, expected: 1 s, limit: 2 min}
   - on-nodes:
       steps:
+        - {do: run, action: major-verify-archive, when: leader, title: Verify that the log is archived, expected: 2 s, limit: 10 min}
         - {do: run, action: major-statistics, when: leader, title: Collect full statistics, expected: 5 s, limit: 24 h}
         - {do: run, action: extensions, when: leader, title: Look for outdated extensions, expected: 2 s, limit: 30 min}
   - on-nodes:

@@ -29,6 +29,7 @@ settings:
   - {id: max-lag, label: Largest lag, title: Largest lag of a replica that counts as in sync, default: 1MB}
   - {id: bin-dir, label: Program folder, title: Folder of PostgreSQL's programs on the nodes, default: ""}
   - {id: pooler, label: Connection pooler, title: Address and port of the connection pooler on each node (or none), default: ""}
+  - {id: last-backup-command, label: Last backup, title: Command that prints when the last backup ended (not needed for pgBackRest), default: ""}
   - {id: held-packages, label: Protected packages, title: Other packages that another cluster on these hosts must not update, default: ""}
   - {id: dcs, label: Configuration store, title: Where Patroni keeps its state (only etcd is monitored), default: etcd}
   - {id: etcd-endpoint, label: etcd URL, title: Client URL of the local etcd member or URLs of remote ones, default: "http://127.0.0.1:2379"}
@@ -501,6 +502,18 @@ preflight:
     cure: Keep that tool from running until its template has the new paths.
     before: [major-pause, major-detach]
     severity: warning
+  old-patroni:
+    title: Patroni supports the new version
+    run: major_begin_check; major_check_patroni_version
+    cure: Upgrade Patroni first, or it ignores the settings that are new in PostgreSQL.
+    before: [major-pause, major-detach]
+    severity: warning
+  no-backup:
+    title: A backup of the last day is known
+    run: major_begin_check primary; major_check_recent_backup
+    cure: Take one. For another tool than pgBackRest, set last-backup-command.
+    before: [major-pause]
+    severity: warning
   replica-deleted:
     title: There is room to keep the replica's data until it has been copied
     run: major_begin_check; major_check_replica_room
@@ -534,6 +547,12 @@ preflight:
     guards: loss
     cure: Finish the upgrade, or restore a backup.
     before: [major-promote]
+  access-restored:
+    title: The access rules have not changed since the upgrade
+    run: major_begin_check; major_check_access_rules
+    cure: Make the same edits on the kept replica first, and on the other nodes afterwards.
+    before: [major-abandon]
+    severity: warning
   writes-lost:
     title: No write is lost
     run: major_begin_check_of_kept; major_check_writes_lost
@@ -754,6 +773,8 @@ actions:
   major-resume-pooler: {run: major_resume_pooler, takes-node-away: false, repeatable: true, parallel: true}
   major-keep: {run: major_keep, takes-node-away: false, repeatable: true}
   major-resume-patroni: {run: major_resume_patroni, takes-node-away: false, repeatable: true}
+  major-upgrade-stanza: {run: major_upgrade_stanza, takes-node-away: false, repeatable: true}
+  major-verify-archive: {run: major_switch_log, check: postgres_check_if_up postgres_check_archiver, check-timeout: 2 min, takes-node-away: false, repeatable: true}
   major-first-statistics: {run: major_analyse 1, takes-node-away: false, repeatable: true}
   major-statistics: {run: major_analyse, takes-node-away: false, repeatable: true}
   major-rebuild: {run: major_rebuild new, check: patroni_check_streaming, check-timeout: 30 min, takes-node-away: false, repeatable: true, parallel: true}

@@ -7,6 +7,8 @@
 major_unsupported() {
   if patroni_lookup citus.group citus.database; then
     echo "Quorate does not upgrade Citus, whose groups would all have to change together."
+  elif patroni_lookup raft.self_addr; then
+    echo "Quorate does not upgrade a cluster with Patroni's own Raft store, which stops together with Patroni."
   elif grep -qs '"standby_cluster": *{ *"' "$data/patroni.dynamic.json"; then
     echo "Quorate does not upgrade a standby cluster. Upgrade the cluster that it follows, and then recreate this one."
   fi
@@ -49,6 +51,8 @@ major_check_folders() {
     die "The data folder $old_data is a mount point, and the new one must be beside it on the same file system." \
       "Move the data into a subfolder first."
   fi
+  mounts=$(observe findmnt -rno TARGET | grep -F "$old_data/") || true
+  major_object_to "$mounts" "These volumes would be deleted with the old data folder. Mount them elsewhere"
   for path in "$aside" "$new_data" "$new_folder"; do
     [ "$path" = "$old_data" ] || [ "$path" = "$old_folder" ] || [ -z "$(ls -A "$path" 2>/dev/null)" ] ||
       die "$path is in the way. Remove it if it is left over; pg_dropcluster removes a cluster of Debian's."
@@ -112,18 +116,47 @@ major_locate_new_files() {
   done
 }
 
+# FOLDER. The new folders do not exist yet, so this one stands in for them.
+major_copy_settings() {
+  major_carry_over "$old_data" "$1" trial || return
+  [ "$old_folder" = "$old_data" ] || major_carry_over "$old_folder" "$1" trial || return
+  find "$1" -maxdepth 2 -type f -name '*.conf' \
+    -exec sed -E -i "s#($new_folder|$new_data)([^A-Za-z0-9_.-]|\$)#$1\\2#g" {} +
+}
+
+# FOLDER OUTPUT. Fails with the errors in what the server has printed on that copy of the settings.
+major_object_to_start() {
+  refused=$(printf '%s\n' "$2" | sed -En "s#$1#$old_folder#g; s/.*(LOG|FATAL|CONTEXT): +//p" |
+    grep -vE 'contains errors|^(starting PostgreSQL|listening on|database system is|too many background)') || true
+  major_object_to "${refused:-${2:-no reason was given}}" "PostgreSQL $new would not start with the present settings"
+}
+
 # The new server reads a copy of this host's settings, which has those from Patroni's store too, and exits.
 major_check_settings() {
   copy=$(mktemp -d)
   trap 'rm -rf "$copy"' EXIT
-  major_carry_over "$old_data" "$copy"
-  major_carry_over "$old_folder" "$copy"
-  # The new folders do not exist yet, so the copy stands in for them.
-  find "$copy" -maxdepth 2 -type f -name '*.conf' -exec sed -i "s#$new_folder#$copy#g; s#$new_data#$copy#g" {} +
-  chown -R "$owner" "$copy"
-  said=$(major_run "$new_bin/postgres" -D "$copy" -C port 2>&1) && return
-  refused=$(printf '%s\n' "$said" | sed -En "s#$copy#$old_folder#g; s/.*(LOG|FATAL): +//p" | grep -v 'contains errors')
-  major_object_to "${refused:-$said}" "PostgreSQL $new would not start with the present settings"
+  major_copy_settings "$copy" || exit
+  chown "$owner" "$copy"
+  said=$(major_run "$new_bin/postgres" -D "$copy" -C port 2>&1) || major_object_to_start "$copy" "$said"
+}
+
+# An older Patroni starts the new version, but drops the settings that it does not know.
+major_check_patroni_version() {
+  case $new in
+    16) needed=3.0.3 ;;
+    17) needed=4.0.0 ;;
+    18) needed=4.0.7 ;;
+    *) return 0 ;;
+  esac
+  running=$(patroni_status patroni.version) || fail_unknown "Patroni does not report its version."
+  printf '%s\n' "$needed" "$running" | sort -CV || die "PostgreSQL $new needs Patroni $needed, but $running is running."
+}
+
+# Debian's script takes the version of its programs from the cluster's name, which stays.
+major_check_copy_method() {
+  printf '%s\n' "$configuration" | grep -qE '^postgresql\.create_replica_method[^=]*=.*pg_clonecluster' || return 0
+  die "Patroni copies replicas with pg_clonecluster, which would go on using PostgreSQL $old." \
+    "Replace that method with basebackup in $config_file."
 }
 
 major_check_managed_file() {
@@ -134,6 +167,8 @@ major_check_managed_file() {
 
 major_check_copy() {
   ! patroni_leads || return 0
+  found=$(postgres_folders | while read -r place; do find "$place/lost+found" -mindepth 1 2>/dev/null || true; done)
+  major_object_to "$found" "pg_basebackup needs empty folders, so move these recovered files elsewhere"
   said=$(postgres_ask_member "$primary" replication true IDENTIFY_SYSTEM 2>&1) && return
   die "This replica could not copy the primary at $primary: $(printf '%s\n' "$said" | head -n 1)"
 }
@@ -157,22 +192,14 @@ major_check_database() {
   inside=$(postgres_rows "select spcname::text from pg_tablespace
     where pg_tablespace_location(oid) like '$old_data/%' or pg_tablespace_location(oid) like 'pg\\_tblspc/%'") || exit
   major_object_to "$inside" "Move these tablespaces out of the data folder, or no replica can be copied"
+  # pg_upgrade looks at this only when the server has stopped. Any write until then leaves such a slot behind.
+  unread=$(postgres_rows "select slot_name::text from pg_replication_slots
+    where slot_type = 'logical' and not temporary and not active and $old >= 17") || exit
+  major_object_to "$unread" "pg_upgrade refuses unread changes, so start the consumers of these slots, or drop them"
   cluster=$(observe patroni_ask cluster) || exit
   if printf '%s\n' "$cluster" | grep -qE '^scheduled_switchover\.|\.scheduled_restart\.'; then
     die "Patroni has scheduled a switchover or a restart. Remove it with patronictl flush."
   fi
-}
-
-# The new cluster begins with timeline 1 again. pgBackRest keeps each major version's log apart by itself.
-major_check_restore_command() {
-  command=$({
-    printf '%s\n' "$configuration"
-    patroni_ask config
-  } | sed -n 's/^postgresql\.recovery_conf\.restore_command=//p' | tail -n 1)
-  case $command in
-    '' | *pgbackrest*) return 0 ;;
-  esac
-  die "The new replicas would fetch the history of PostgreSQL $old with restore_command, and then not start."
 }
 
 major_check_slots() {
@@ -233,12 +260,15 @@ major_check_synchronous() {
 major_review() {
   major_read
   findings=''
-  major_must_pass major_check_folders major_check_patroni_file major_check_libraries major_check_settings
-  major_should_pass major_check_managed_file
+  major_must_pass major_check_folders major_check_patroni_file major_check_copy_method major_check_libraries \
+    major_check_settings
+  [ -n "$findings" ] || major_must_pass major_check_start # it would find the same again
+  major_review_archive
+  major_should_pass major_check_managed_file major_check_patroni_version
   if patroni_leads; then
     major_must_pass major_check_database major_check_restore_command
     major_should_pass major_check_slots major_check_subscriptions major_check_commit_timestamps \
-      major_check_catalogue major_check_synchronous
+      major_check_catalogue major_check_synchronous major_check_recent_backup
   else
     major_must_pass major_check_copy
     major_should_pass major_check_replica_room

@@ -50,6 +50,8 @@ major_copy_primary() (
   major_stop_server "$3" 60 immediate
   while read -r place; do
     major_empty "$place"
+    # For pg_basebackup, a folder with this in it is not empty. fsck creates it again when it needs it.
+    [ ! -d "$place/lost+found" ] || rmdir "$place/lost+found"
   done <"$state/places-$1"
   major_empty "$3"
   major_make_parent "$3"
@@ -221,6 +223,17 @@ major_check_writes_lost() {
     "The upgraded data stays beside the data folder of each other node."
 }
 
+# The kept replica has the access rules of the day of the upgrade, and the others get their own of that day back.
+major_check_access_rules() {
+  former=$state/former-settings
+  [ "$old_folder" = "$old_data" ] || former=$old_folder
+  edited=$(for name in pg_hba.conf pg_ident.conf; do
+    [ ! -f "$former/$name" ] || sed -E "$(major_path_edits new)" "$former/$name" | cmp -s - "$folder/$name" ||
+      echo "$folder/$name"
+  done)
+  major_object_to "$edited" "The rollback may restore access that was revoked, because it reverts the edits of"
+}
+
 # The fence comes first, so that no upgraded node can claim the cluster again.
 major_abandon() {
   major_read
@@ -262,7 +275,7 @@ major_promote() {
     major_relax_strict_mode "$old_data"
     major_clear_store "$(major_stored_leader)"
   fi
-  major_leave_tasks "$old"
+  major_ask_for_backup "$old"
   major_start_server
   postgres_query 'select pg_promote(true, 600) where pg_is_in_recovery()' 600 >/dev/null
   major_await_leader

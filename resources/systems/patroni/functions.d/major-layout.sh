@@ -13,9 +13,9 @@
 
 major_locate_state() { state=$QUORATE_DIR/major-$unit; }
 
-# NAME [CONTENT]
+# NAME [CONTENT]. A setting in it may be a secret.
 major_mark() {
-  printf '%s\n' "${2-}" >"$state/$1.new"
+  (umask 077 && printf '%s\n' "${2-}" >"$state/$1.new")
   sync "$state/$1.new"
   mv "$state/$1.new" "$state/$1"
   sync "$state"
@@ -105,6 +105,7 @@ major_path_edits() (
 major_point_patroni_at() {
   sed -E -i --follow-symlinks "$(major_path_edits "$1")" "$config_file"
   sync -f "$config_file"
+  major_point_pgbackrest_at "$1"
 }
 
 major_make_folder() { install -d -o "$owner" -g "$(id -g "$owner")" -m 700 "$1"; }
@@ -112,16 +113,24 @@ major_make_folder() { install -d -o "$owner" -g "$(id -g "$owner")" -m 700 "$1";
 # FOLDER. Deletes its contents.
 major_empty() { [ ! -d "$1" ] || find "$1/" -mindepth 1 -maxdepth 1 ! -name lost+found -exec rm -rf {} +; }
 
-# FROM TO. Copies what the operator or Patroni has put into a folder, such as settings and certificates, because
-# pg_upgrade copies none of it. The settings then name the new paths.
+# FROM TO [trial]. Copies all but PostgreSQL's own files, because pg_upgrade copies none of it. The settings then name
+# the new paths. What is large, such as the logs, is linked. A trial does without it.
 major_carry_over() (
+  large_kibibytes=16384
+  set +f
   for entry in "$1"/* "$1"/.[!.]*; do
     case ${entry##*/} in
-      pg_*.conf) ;;
-      base | global | pg_* | PG_VERSION | postmaster.* | *.signal | backup_* | tablespace_map*) continue ;;
-      log | current_logfiles | lost+found | core | core.*) continue ;;
+      base | global | pg_commit_ts | pg_dynshmem | pg_logical | pg_multixact | pg_notify | pg_replslot) continue ;;
+      pg_serial | pg_snapshots | pg_stat | pg_stat_tmp | pg_subtrans | pg_tblspc | pg_twophase) continue ;;
+      pg_wal | pg_xact | PG_VERSION | postmaster.opts | postmaster.pid | recovery.signal | standby.signal) continue ;;
+      backup_label | backup_label.old | backup_manifest | tablespace_map | tablespace_map.old) continue ;;
+      current_logfiles | pg_upgrade_output.d | lost+found | core | core.[0-9]*) continue ;;
     esac
-    [ ! -e "$entry" ] || cp -a --remove-destination "$entry" "$2/"
+    [ -e "$entry" ] || [ -L "$entry" ] || continue
+    if [ "$(du -sk "$entry" 2>/dev/null | cut -f 1)" -gt "$large_kibibytes" ]; then
+      [ -z "${3-}" ] && ! cp -al --remove-destination "$entry" "$2/" 2>/dev/null || continue
+    fi
+    cp -a --remove-destination "$entry" "$2/" || exit
   done
   edits=$(major_path_edits new)
   find "$2" -maxdepth 2 -type f \( -name '*.conf' -o -name patroni.dynamic.json \) -exec sed -E -i "$edits" {} +

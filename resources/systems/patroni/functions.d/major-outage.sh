@@ -32,7 +32,7 @@ major_pause() {
   major_read
   patroni_leads || die "This node is no longer the primary."
   major_save_settings
-  major_make_folder "$work"
+  major_describe_cluster
   major_create_cluster "$staged" "$new_bin"
   major_configure pause=true
   for url in $(patroni_members | cut -d ' ' -f 3); do
@@ -156,6 +156,7 @@ major_convert() {
     -o "-c hba_file=$work/pg_hba.conf -c archive_mode=off -c synchronous_standby_names="
   rm -f "$staged/postgresql.conf" "$staged/pg_hba.conf" "$staged/pg_ident.conf"
   major_carry_over "$old_data" "$staged"
+  major_set_archive_command "$staged"
   major_relax_strict_mode "$staged"
   major_create_new_folder
   mv -T "$old_data" "$aside"
@@ -204,24 +205,15 @@ major_start_new() {
   major_mark started
   rm -f "$aside/global/pg_control.old" "$state/rehearsed"
   major_move_log
-  major_leave_tasks "$new"
+  major_ask_for_backup "$new"
   major_mark statistics
-  cleanup_task "$state/statistics" "Queries are slow without statistics. Run vacuumdb --all --analyze-in-stages."
+  cleanup_task "$state/statistics" "Queries are slow without statistics. Run vacuumdb --all --analyze-only."
   major_start_server
   major_await_leader
 }
 
-# VERSION. Quorate cannot tell when these tasks are done, so each ends with the removal of a file.
-major_leave_tasks() (
-  mkdir -p "$due"
-  touch "$due/backup"
-  cleanup_task "$due/backup" "Take a new full backup of PostgreSQL $1. Then remove the reminder $due/backup."
-  grep -qsE "^archive_mode *= *'?(on|always|true|yes)" "$new_folder"/postgresql*.conf "$new_data"/postgresql*.conf ||
-    exit 0
-  touch "$due/archive"
-  cleanup_task "$due/archive" "Give PostgreSQL $1 its own place in the WAL archive (pgBackRest: correct pg1-path \
-and run stanza-upgrade), or the log may fill the disk. Then remove the reminder $due/archive."
-)
+# VERSION
+major_ask_for_backup() { postgres_leave_task backup "Take a new full backup of PostgreSQL $1." >/dev/null; }
 
 # The last record that the replica has received says from when a rollback loses writes.
 major_keep() {
@@ -237,17 +229,21 @@ major_resume_patroni() {
 }
 
 # TARGET for default_statistics_target, or nothing for the usual one. Unlike vacuumdb, ANALYZE includes the parents of
-# partitioned tables.
+# partitioned tables. It must be the only statement, or it would keep the lock of every table. It never fails the run.
 major_analyse() (
   hours=24
   major_read
+  # From 18 on, pg_upgrade keeps the statistics, and rough ones would replace them.
+  [ -z "${1-}" ] || [ "$new" -lt 18 ] || exit 0
+  session_options="-c synchronous_commit=local -c default_transaction_read_only=off -c client_min_messages=error"
+  session_options="$session_options ${1:+-c default_statistics_target=$1}"
   databases=$(postgres_query 'select datname from pg_database where datallowconn')
-  printf '%s\n' "$databases" | while IFS= read -r database; do
-    postgres_query "set synchronous_commit = local; set default_transaction_read_only = off; commit;
-      set default_statistics_target = ${1:-default}; analyze" $((hours * 3600)) "$database" 2>/dev/null ||
-      die "The statistics of $database could not be collected."
-  done
-  [ -n "${1-}" ] || rm -f "$state/statistics"
+  failures=$(printf '%s\n' "$databases" | while IFS= read -r database; do
+    said=$(postgres_query analyze $((hours * 3600)) "$database" 2>&1) || printf '%s\n' "In $database: $said"
+  done)
+  [ -z "${1-}" ] || exit 0
+  rm -f "$state/statistics" "$due/statistics"
+  [ -z "$failures" ] || postgres_leave_task statistics "Run ANALYZE, which has failed. $failures"
 )
 
 # ------------------------------------------------------------------------------------------------------------ undoing

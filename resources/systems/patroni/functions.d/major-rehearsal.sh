@@ -3,9 +3,12 @@
 # Nothing here changes the running database.
 # shellcheck shell=sh disable=SC2154,SC2034,SC2030,SC2031,SC2015
 
+# Sets the versions with which pg_upgrade has judged the rehearsal.
+major_read_range() { oldest_source=13 oldest_target=15 newest_target=18; }
+
 # NAME… Prints the names of the same packages for the version $new. Red Hat's own have one name for all versions.
 major_package_names() {
-  printf '%s\n' "$@" | sed -En "s/^(postgresql.*-|postgresql|.*_)$old(-.*)?\$/\\1$new\\2/p"
+  printf '%s\n' "$@" | sed -En "s/^(.*postgresql.*-|postgresql|.*_)$old(-.*)?\$/\\1$new\\2/p"
 }
 
 # NAME… Prints those that the host's index has. An index that knows none of the names would count as broken, so the
@@ -17,12 +20,15 @@ major_packages_offered() (
 
 # Prints the newer major versions that this host can install.
 major_versions_offered() (
-  versions_ahead=10
+  major_read_range
   server=$(postgres_package 2>/dev/null) && patroni_read || exit 0
   old=$(cat "$data/PG_VERSION") new=@
   pattern=$(major_package_names "$server") names=''
-  [ -n "$pattern" ] || exit 0
-  for new in $(seq $((old + 1)) $((old + versions_ahead))); do names="$names ${pattern%@*}$new${pattern#*@}"; done
+  [ -n "$pattern" ] && [ "${old%.*}" -ge "$oldest_source" ] || exit 0
+  for new in $(seq "$oldest_target" "$newest_target"); do
+    [ "$new" -le "$old" ] || names="$names ${pattern%@*}$new${pattern#*@}"
+  done
+  [ -n "$names" ] || exit 0
   # shellcheck disable=SC2086 # names of packages
   major_packages_offered $names 2>/dev/null | sed -E 's/[^0-9]*([0-9]+).*/\1/'
 )
@@ -46,6 +52,14 @@ major_install() (
   packages_add $wanted
 )
 
+major_check_range() {
+  major_read_range
+  [ "${old%.*}" -ge "$oldest_source" ] || die "Quorate upgrades PostgreSQL $oldest_source and later, but not $old."
+  [ "$new" -gt "$old" ] || die "PostgreSQL $old is installed, so $new is no newer major version."
+  [ "$new" -ge "$oldest_target" ] && [ "$new" -le "$newest_target" ] ||
+    die "Quorate upgrades to PostgreSQL $oldest_target to $newest_target, but not to $new."
+}
+
 major_prepare() {
   [ "$installed_by" != container ] || die "Quorate does not upgrade PostgreSQL in a container."
   patroni_read || die "$config_file names no data folder that contains a database."
@@ -56,7 +70,7 @@ major_prepare() {
     die "An earlier major upgrade has not ended on this host. Finish it or roll it back first."
   fi
   major_choose_layout
-  [ "$new" -gt "$old" ] || die "PostgreSQL $old is installed, so $new is no newer major version."
+  major_check_range
   [ "$new_bin" != "$old_bin" ] ||
     die "Two versions cannot be installed side by side in $old_bin. Use the packages of Debian or of PGDG."
   major_install
@@ -68,37 +82,40 @@ major_prepare() {
 }
 
 # Records what a new cluster must have in common with the running one: initdb's options, and the few settings that the
-# schema needs. The other settings could make a trial reach the real archive, log or data.
+# schema needs. The other settings could make a trial reach the real archive, log or data. Those of extensions may hold
+# passwords, so they are in $work, which only PostgreSQL's user can read.
 major_describe_cluster() {
   options=$(postgres_rows "select unnest(array['--username=' || pg_get_userbyid(10),
       '--encoding=' || pg_encoding_to_char(encoding), '--lc-collate=' || datcollate, '--lc-ctype=' || datctype,
       '--wal-segsize=' || (select setting::int / 1048576 from pg_settings where name = 'wal_segment_size'),
-      case when current_setting('data_checksums')::bool then '--data-checksums'
-        when $new >= 18 then '--no-data-checksums' end,
+      case when current_setting('data_checksums')::bool then '--data-checksums' end,
       case when current_setting('data_directory_mode') = '0750' then '--allow-group-access' end,
       case provider when 'i' then '--locale-provider=icu' when 'b' then '--locale-provider=builtin' end,
       case provider when 'i' then '--icu-locale=' when 'b' then '--builtin-locale=' end || locale])
     from pg_database d, to_jsonb(d) fields, lateral (select fields ->> 'datlocprovider',
       coalesce(fields ->> 'datlocale', fields ->> 'daticulocale')) own (provider, locale)
-    where datname = 'template0'")
+    where datname = 'template0'") || return
   major_mark initdb-options "$(printf '%s\n' "$options" | grep .)"
   settings=$(postgres_rows "select format('%s = %L', name, setting) from pg_settings
     where name in ('shared_preload_libraries', 'max_connections', 'max_locks_per_transaction', 'wal_level',
       'max_prepared_transactions', 'max_replication_slots', 'max_worker_processes', 'track_commit_timestamp')
-    or name like '%.%' and source = 'configuration file'")
-  major_mark settings "$settings"
+    or name like '%.%' and source = 'configuration file'") || return
+  major_make_folder "$work"
+  printf '%s\n' "$settings" | major_run tee "$work/settings" >/dev/null
 }
 
 # FOLDER PROGRAMS. Creates an empty cluster that pg_upgrade accepts beside the running one.
 major_create_cluster() (
   rm -rf "$1"
   major_make_folder "$1"
+  # From 18 on, checksums are the default. The last option wins.
+  options=$([ "$2" = "$old_bin" ] || [ "$new" -lt 18 ] || echo --no-data-checksums && cat "$state/initdb-options")
   set -f
   IFS='
 '
-  # shellcheck disable=SC2046 # one option a line
-  said=$(major_run "$2/initdb" --no-sync --auth=trust -D "$1" $(cat "$state/initdb-options") 2>&1) || die "$said"
-  major_run tee -a "$1/postgresql.conf" <"$state/settings" >/dev/null
+  # shellcheck disable=SC2086 # one option a line
+  said=$(major_run "$2/initdb" --no-sync --auth=trust -D "$1" $options 2>&1) || die "$said"
+  major_run cat "$work/settings" | major_run tee -a "$1/postgresql.conf" >/dev/null
 )
 
 # FROM TO OPTION… The servers listen only on a socket in $work, to which nobody else has access.
@@ -127,10 +144,11 @@ major_explain_failure() (
 
 major_install_user() { sed -n 's/^--username=//p' "$state/initdb-options"; }
 
-# PROGRAM ARGUMENT… Runs a client against the trial's server.
+# PROGRAM ARGUMENT… Runs a client against the trial's server. Like pg_upgrade, it may write to a read-only database.
 major_ask_trial() (
   client=$1
   shift
+  export PGOPTIONS='-c default_transaction_read_only=off'
   major_run "$old_bin/$client" -h "$work" -p "$trial_port" -U "$(major_install_user)" "$@"
 )
 
@@ -162,21 +180,18 @@ major_check_running_server() (
   esac
 )
 
-# Prints the settings whose default changes, unless the operator has set them.
+# Prints the settings whose default changes, unless the operator has set them. It asks the new cluster in $work.
 major_changed_defaults() (
-  names=$(postgres_rows "select name from pg_settings where source <> 'default'")
-  {
-    printf '%s\n' "$names" =
-    major_run "$old_bin/postgres" --describe-config
-    echo '='
-    major_run "$new_bin/postgres" --describe-config
-  } | awk -F '\t' '
-    $0 == "=" { part++; next }
-    part == 0 { is_set[$1] }
-    part == 1 { before[$1] = $5 }
-    part == 2 && ($1 in before) && before[$1] != $5 && $2 != "internal" && !($1 in is_set) {
-      printf "%s%s (%s to %s)", (count++ ? ", " : ""), $1, before[$1], $5
-    }'
+  asked="select name || ' ' || coalesce(boot_val, '') from pg_settings where context <> 'internal'"
+  before=$(postgres_rows "$asked and source = 'default'") || exit
+  said=$(echo "copy ($asked) to '$work/defaults'" |
+    major_run "$new_bin/postgres" --single -D "$work/new" -c exit_on_error=on template1 2>&1) || die "$said"
+  printf '%s\n' "$before" | awk '
+    { value = substr($0, length($1) + 2) }
+    NR == FNR { before[$1] = value; next }
+    ($1 in before) && before[$1] != value && !(before[$1] value ~ /^(off)?$/) {
+      printf "%s%s (%s to %s)", (count++ ? ", " : ""), $1, before[$1], value
+    }' - "$work/defaults"
 )
 
 # SECONDS that pg_upgrade took on the copy. Prints what to expect.
@@ -208,18 +223,37 @@ major_end_trial() {
   rm -rf "$work"
 }
 
+# Call it in a subshell, whose end removes the trial.
+major_begin_trial() {
+  trial_port=50433
+  major_end_trial
+  trap major_end_trial EXIT
+  major_describe_cluster
+}
+
+# Only a real start reads the access rules, the certificates and the preloaded libraries. The options protect the
+# running server: no network, archive, log file or job, and little memory. major_check_settings has the real values.
+major_check_start() {
+  major_begin_trial || exit
+  major_create_cluster "$work/new" "$new_bin" || exit
+  major_try_pgbackrest "$work/new" || exit
+  rm "$work"/new/postgresql.conf "$work"/new/pg_hba.conf "$work"/new/pg_ident.conf
+  major_copy_settings "$work/new" || exit
+  options="$(major_isolating_options "$work/new" "$work") -p $trial_port -c external_pid_file=$work/trial.pid"
+  options="$options -c max_worker_processes=0 -c autovacuum=off -c shared_buffers=16MB -c huge_pages=off"
+  options="$options -c min_dynamic_shared_memory=0 -c logging_collector=off -c log_destination=stderr -c lc_messages=C"
+  major_run "$new_bin/pg_ctl" -s -D "$work/new" -l "$work/new.log" -o "$options" start >/dev/null 2>&1 && return
+  major_object_to_start "$work/new" "$(cat "$work/new.log")"
+}
+
 # Really upgrades a copy of the schema. Unlike pg_upgrade --check, that finds what cannot be restored, and takes
 # about as long as the real thing.
 major_rehearse() {
-  trial_port=50433
   major_read
   patroni_leads || die "This node is no longer the primary."
   releases=$(printf '%s\n' "${all_release-}" | awk 'NF { print $2 }' | sort -u | xargs)
   [ "$releases" = "${releases% *}" ] || die "The hosts have different releases of PostgreSQL $new: $releases."
-  major_end_trial
-  trap major_end_trial EXIT
-  major_make_folder "$work"
-  major_describe_cluster
+  major_begin_trial
   major_create_cluster "$work/old" "$old_bin"
   major_copy_schema
   major_create_cluster "$work/new" "$new_bin"
