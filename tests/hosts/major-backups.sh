@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The WAL archive and the backups through a major upgrade of PostgreSQL and its rollback. Real restores judge them.
+# The WAL archive and the backups through a patch, a major upgrade of PostgreSQL and its rollback. Real restores judge them.
 source "$(dirname "$0")/lib.sh"
 source "$(dirname "$0")/major-cluster.sh"
 
@@ -97,6 +97,27 @@ case_command() {
   with_stabilisation ctl rollback "${outage[@]}" --accept writes-lost --accept access-restored --yes
   for host in $hosts; do has_command "$host" 'cp %p /srv/archive/15/%f'; done
   on "$kept" 'ls /srv/archive/15/*.history && ! ls /srv/archive/17/0*'
+}
+
+has_new_primary() { [[ $(lab leader) == [0-9] && $(lab leader) != "$primary" ]]; }
+
+# The package stands in for a backup client whose new version the backup server refuses.
+case_patch() {
+  start_old 3 plain
+  lab repository "$(update_of small 1)"
+  on_each "$hosts" 'dpkg -i /srv/repository/small_*.deb'
+  archive_with 'dpkg-query -W small | grep -q 1$'
+  add_order "$primary"
+  connect patroni
+  lab repository "$(update_of small 2)"
+  ctl updates --refresh
+  stabilisation=$stabilisation_window
+  with_stabilisation ctl_start patch --yes
+  await "the switchover" has_new_primary
+  await_status 1 'WAL archiver on host-. fails'
+  expect_output 'Repair the WAL archiver'
+  sleep 40 # in which a healthy cluster's last node is patched
+  ctl_kill
 }
 
 run_case "$@"

@@ -97,7 +97,7 @@ upgrade() {
   start 2>&1 || return
   step 'major_analyse 1' && step 'major_analyse' && step major_delete_old || return
   sql -c "select from pg_create_restore_point('after'), pg_switch_wal()"
-  step 'patroni_read; postgres_check_archiver' && step 'cat "$QUORATE_DIR"/cleanup/* 2>/dev/null || true' | { ! grep -i failed; }
+  step 'patroni_read; postgres_check_archiver' && ! grep -rs failed "$top/quorate/cleanup"
 }
 
 archive_of_old() { [[ ! -d $top/archive ]] || find "$top/archive/$old" -type f -exec cksum {} + | sort; }

@@ -587,7 +587,7 @@ patroni_stop_former_primary() (
 # Prints NAME=VALUE lines about what a client would meet.
 # A commit counts as stuck if it is still waiting at a second look.
 patroni_service() {
-  stuck_seconds=2 fresh_seconds=10
+  stuck_seconds=2 fresh_seconds=10 archive_seconds=5
   { patroni_read && [ -x "$bin/psql" ]; } || die "psql or the data folder was not found."
   if postgres_runs_as_primary; then echo Primary=yes; fi
   [ "$(stat -f -c %a "$data")" != 0 ] || echo Full=yes
@@ -606,6 +606,12 @@ patroni_service() {
     where pg_is_in_recovery() and not active and not temporary and restart_lsn is not null
       and to_jsonb(s) ->> 'synced' is distinct from 'true'
       and not exists (select from pg_stat_activity where backend_type like 'pg_failover_slots%'))"
+  # By then, PostgreSQL has tried three times. A run must see this before its stabilisation time ends.
+  postgres_read_unarchived_sql
+  failing="(select 'yes' $unarchived
+    and exists (select from pg_stat_archiver where last_failed_time > coalesce(last_archived_time, '-infinity'))
+    and (pg_stat_file('pg_wal/archive_status/' || file, true)).modification < now() - interval '$archive_seconds s'
+    limit 1)"
   facts=$(postgres_exec_query "select unnest(array['Standbys=' || current_setting('synchronous_standby_names'),
     'Commit=' || current_setting('synchronous_commit'), 'ReadOnly=' || current_setting('default_transaction_read_only'),
     'Synchronous=' || (select count(*) from pg_stat_replication where sync_state in ('sync', 'quorum')),
@@ -613,7 +619,7 @@ patroni_service() {
       - $clients,
     'Standby=' || pg_is_in_recovery(), 'Clients=' || $clients, 'Limit=' || current_setting('max_connections'),
     'Fresh=' || (pg_last_xact_replay_timestamp() > now() - interval '$fresh_seconds s'),
-    'Idle=' || $idle_slots,
+    'Idle=' || $idle_slots, 'Unarchived=' || $failing,
     'Waiting=' || (select min(pid) $waiting)])") ||
     {
       [ -e "$data/postmaster.pid" ] || printf '%s\n' "Error=$(postgres_error)"

@@ -187,6 +187,7 @@ poll:
                   "store-lost": ($store.reason != null or $leadsWithoutStore or ($status.state != null and $members == []))},
        agree: {"system identifier": {value: $status.database_system_identifier}},
        problems: [(select($leadsWithoutStore) | {id: "store-unreachable", effect: "degraded", text: "Patroni on \($node) cannot use \($settings.dcs), so no node may go offline."}),
+                  (select($sql.Unarchived) | {id: "archiver", effect: "degraded", text: "The WAL archiver on \($node) fails, so recent writes are in no backup."}),
                   (select($status.pause) | {id: "paused", effect: "degraded", text: "Patroni is in maintenance mode, so it cannot fail over."})],
        figures: [{title: "Connections", value: $sql.Clients, of: $sql.Limit},
                  {title: "Replication lag", value: (if $leader.name and $status.state == "running" and ($strayed | not) then $lag else null end), unit: "bytes"},
@@ -615,6 +616,9 @@ recovery:
       It does not start, and Patroni keeps trying, by default for 5 minutes. Its log says why. To fail over at once, run
       "systemctl stop {detail}" there; writes that no replica has are lost.
     when: [failed-primary]
+  - title: Repair the WAL archiver on {nodes}
+    text: PostgreSQL's log has the errors of archive_command. Until it works, the WAL stays on the disk and can fill it.
+    when: [archiver]
   - title: Remove what blocks the clients
     text: >-
       Start the pooler or a synchronous standby, or end idle sessions. If no standby can return, turn off synchronous_mode_strict with

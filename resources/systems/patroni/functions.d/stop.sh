@@ -28,11 +28,14 @@ postgres_check_backups() {
 }
 
 postgres_unarchived() {
-  postgres_rows "select left(file, -length('.ready')) from pg_ls_dir('pg_wal/archive_status') file
-    where file like '%.ready'
-      and current_setting('archive_mode') in ('always', case when not pg_is_in_recovery() then 'on' end)
-      and concat(current_setting('archive_command'), current_setting('archive_library', true)) <> ''
-    order by file collate \"C\""
+  postgres_read_unarchived_sql
+  postgres_rows "select left(file, -length('.ready')) $unarchived order by file collate \"C\""
+}
+
+postgres_read_unarchived_sql() {
+  unarchived="from pg_ls_dir('pg_wal/archive_status') file where file like '%.ready'
+    and current_setting('archive_mode') in ('always', case when not pg_is_in_recovery() then 'on' end)
+    and concat(current_setting('archive_command'), current_setting('archive_library', true)) <> ''"
 }
 
 # A command that hangs has never failed, so the archiver must show that it gets through what is waiting now.
