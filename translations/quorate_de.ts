@@ -29930,6 +29930,58 @@ Weitere Hilfe
         <source>Run the checks again</source>
         <translation>Führen Sie die Prüfungen erneut aus</translation>
     </message>
+    <message>
+        <source>Last backup</source>
+        <translation>Letzte Sicherung</translation>
+    </message>
+    <message>
+        <source>Command that prints when the last backup ended (not needed for pgBackRest)</source>
+        <translation>Befehl, der ausgibt, wann die letzte Sicherung endete (für pgBackRest nicht nötig)</translation>
+    </message>
+    <message>
+        <source>Patroni supports the new version</source>
+        <translation>Patroni unterstützt die neue Version</translation>
+    </message>
+    <message>
+        <source>Upgrade Patroni first, or it ignores the settings that are new in PostgreSQL.</source>
+        <translation>Aktualisieren Sie zuerst Patroni, sonst ignoriert es die neuen Einstellungen von PostgreSQL.</translation>
+    </message>
+    <message>
+        <source>A backup of the last day is known</source>
+        <translation>Eine Sicherung der letzten 24 Stunden ist bekannt</translation>
+    </message>
+    <message>
+        <source>Take one. For another tool than pgBackRest, set last-backup-command.</source>
+        <translation>Erstellen Sie eine. Setzen Sie für ein anderes Werkzeug als pgBackRest last-backup-command.</translation>
+    </message>
+    <message>
+        <source>The access rules have not changed since the upgrade</source>
+        <translation>Die Zugriffsregeln sind seit dem Upgrade unverändert</translation>
+    </message>
+    <message>
+        <source>Make the same edits on the kept replica first, and on the other nodes afterwards.</source>
+        <translation>Nehmen Sie dieselben Änderungen zuerst auf dem zurückbehaltenen Replikat vor, und danach auf den anderen Knoten.</translation>
+    </message>
+    <message>
+        <source>Repair the WAL archiver on {nodes}</source>
+        <translation>WAL-Archivierung auf {nodes} reparieren</translation>
+    </message>
+    <message>
+        <source>PostgreSQL&apos;s log has the errors of archive_command. Until it works, the WAL stays on the disk and can fill it.</source>
+        <translation>Die Fehler von archive_command stehen im Protokoll von PostgreSQL. Bis der Befehl funktioniert, bleibt das WAL auf dem Datenträger und kann ihn füllen.</translation>
+    </message>
+    <message>
+        <source>Upgrade the stanza of pgBackRest if it is used</source>
+        <translation>Stanza von pgBackRest aktualisieren, falls es verwendet wird</translation>
+    </message>
+    <message>
+        <source>Verify that the log is archived</source>
+        <translation>Prüfen, ob das WAL archiviert wird</translation>
+    </message>
+    <message>
+        <source>archive_command of the new version, with its own place (not needed for pgBackRest)</source>
+        <translation>archive_command der neuen Version, mit eigenem Ablageort (für pgBackRest nicht nötig)</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>

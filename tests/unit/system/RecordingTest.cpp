@@ -59,7 +59,7 @@ TEST(Recording, RedactsSecretsAndNothingElse)
     for (const QString& filler : {u"-"_s, u"a://b:"_s}) {
         const QString text =
             filler.repeated(170'000)
-            + u"\nx --password tail\n- token\ttail\nhttp://a:tail@b --token 'tail'";
+            + u"\nx --password tail\n- token\ttail\nhttp://a:tail@b --token 'tail'"_s;
         EXPECT_FALSE(hiddenSecrets(text).contains(u"tail")) << filler.toStdString();
     }
     EXPECT_EQ(hiddenSecrets(uR"({"password": 190276, "has_token": 1, "port": 5432})"_s),
