@@ -115,9 +115,10 @@ case_patch() {
   with_stabilisation ctl_start patch --yes
   await "the switchover" has_new_primary
   await_status 1 'WAL archiver on host-. fails'
-  expect_output 'Repair the WAL archiver'
   sleep 40 # in which a healthy cluster's last node is patched
   ctl_kill
+  ctl run cancel || true
+  await_status 1 'Repair the WAL archiver'
 }
 
 run_case "$@"

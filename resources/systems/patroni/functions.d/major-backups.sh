@@ -101,10 +101,12 @@ major_check_recent_backup() {
   day_seconds=86400 skew_seconds=300
   last=$(postgres_last_backup) || exit
   [ -n "$last" ] || die "Quorate knows of no backup of this cluster."
-  # date takes "0" or "-" for today.
-  case $last in [0-9][0-9][0-9][0-9]-*) ended=$(date -d "$last" +%s 2>/dev/null) ;; *) false ;; esac ||
-    die "The time of the last backup must be like 2027-01-31 22:15, but is: $last"
-  age=$(($(date +%s) - ended))
+  # PostgreSQL reads more forms of a time than some versions of date.
+  case $last in
+    *[!0-9A-Za-z:+.\ -]*) false ;;
+    [0-9][0-9][0-9][0-9]-*) age=$(postgres_query "select extract(epoch from now() - '$last')::bigint" 2>/dev/null) ;;
+    *) false ;;
+  esac || die "The time of the last backup must be like 2027-01-31 22:15, but is: $last"
   [ "$age" -ge "-$skew_seconds" ] || die "The time of the last backup is in the future: $last"
   [ "$age" -le "$day_seconds" ] || die "The last backup is over a day old. It ended at $last."
 }
