@@ -99,8 +99,6 @@ case_command() {
   on "$kept" 'ls /srv/archive/15/*.history && ! ls /srv/archive/17/0*'
 }
 
-has_new_primary() { [[ $(lab leader) == [0-9] && $(lab leader) != "$primary" ]]; }
-
 # The package stands in for a backup client whose new version the backup server refuses.
 case_patch() {
   start_old 3 plain
@@ -112,11 +110,9 @@ case_patch() {
   lab repository "$(update_of small 2)"
   ctl updates --refresh
   stabilisation=$stabilisation_window
-  with_stabilisation ctl_start patch --yes
-  await "the switchover" has_new_primary
-  await_status 1 'WAL archiver on host-. fails'
-  sleep 40 # in which a healthy cluster's last node is patched
-  ctl_kill
+  exits 1 with_stabilisation ctl patch --yes
+  expect_output 'WAL archiver on host-. fails'
+  on "$primary" 'dpkg-query -W small | grep -q 1$'
   ctl run cancel || true
   await_status 1 'Repair the WAL archiver'
 }
