@@ -44,12 +44,24 @@ keep_by_moving() (
   echo "Moved the contents of $1 to $2."
 )
 
+# FOLDER TARGET [CP-OPTION…]. The cp of uutils loses the owner and the mode of some folders, so they are set again.
+copy_contents() (
+  from=$1 to=$2
+  shift 2
+  { [ -d "$to" ] || mkdir -m 700 "$to"; } && cp -a "$@" "$from/." "$to" && to=$(realpath "$to") && cd "$from" || exit
+  # shellcheck disable=SC2016 # for find's shell
+  find . -type d -exec sh -ec 'for each; do
+    chown -h --reference="$each" "$0/$each"
+    [ -L "$0/$each" ] || chmod --reference="$each" "$0/$each"
+  done' "$to" {} +
+)
+
 # FOLDER TARGET. The folder stays as it is. The copy gets its name only once it is complete.
 keep_by_copying() (
   partial=$2.partial
   trap 'rm -rf "$partial"' EXIT
   rm -rf "$partial"
-  cp -aT --reflink=auto "$1" "$partial" || exit
+  copy_contents "$1" "$partial" --reflink=auto || exit
   sync -f "$partial" || exit
   mv -T "$partial" "$2" || exit
   keep_record "$2"

@@ -12,6 +12,16 @@ stand_in() { # name script. $real is the program that it hides.
   PATH=$work/bin:$PATH
 }
 
+# The cp of uutils 0.0.30 leaves some folders with the mode 700, and as root's.
+test_copy_keeps_folders() {
+  mkdir -p data/log/inner
+  chmod 751 data/log data/log/inner
+  stand_in cp '"$real" "$@" && for last; do :; done && find "$last" -mindepth 1 -type d -exec chmod 700 {} +'
+  QUORATE_DIR=$work/state
+  succeeds keep_by_copying "$work/data" "$work/kept"
+  equal "$(stat -c %a kept/log kept/log/inner | xargs)" '751 751'
+}
+
 in_job_session() { library=$library work=$work ${TEST_SHELL:-sh} -c '. "$library/../node/session.sh"; QUORATE_DIR=$work; eval "$0"' "$1"; }
 job_has_ended() { said=$(in_job_session 'q_status 1 100') && printf '%s\n' "$said" | grep -q '^same-boot [a-z]* [0-9]'; }
 

@@ -61,7 +61,7 @@ major_copy_primary() (
   major_run "$2/pg_basebackup" -w -h "${source_address%:*}" -p "${source_address##*:}" -D "$3" --checkpoint=fast \
     --wal-method=stream ${log_folder:+--waldir "$log_folder"}
   # The copy has the primary's settings and certificates, and this node has its own.
-  cp -a --remove-destination "$work/own-files/." "$3/"
+  copy_contents "$work/own-files" "$3" --remove-destination
   major_run touch "$3/standby.signal"
   sync -f "$3"
 )
@@ -92,7 +92,7 @@ major_remember_own_files() {
   # The old version might refuse the settings of the new one.
   if [ "$1" = "$old" ]; then
     rm -f "$work/own-files"/*.conf
-    [ ! -d "$state/former-settings" ] || cp -a --remove-destination "$state/former-settings/." "$work/own-files/"
+    [ ! -d "$state/former-settings" ] || copy_contents "$state/former-settings" "$work/own-files" --remove-destination
   fi
   [ ! -d "$data" ] || chmod --reference="$data" "$work/own-files"
   sync -f "$work"

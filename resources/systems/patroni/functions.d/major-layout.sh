@@ -128,13 +128,22 @@ major_carry_over() (
     esac
     [ -e "$entry" ] || [ -L "$entry" ] || continue
     if [ "$(du -sk "$entry" 2>/dev/null | cut -f 1)" -gt "$large_kibibytes" ]; then
-      [ -z "${3-}" ] && ! cp -al --remove-destination "$entry" "$2/" 2>/dev/null || continue
+      [ -z "${3-}" ] && ! major_copy_entry "$entry" "$2" --link 2>/dev/null || continue
     fi
-    cp -a --remove-destination "$entry" "$2/" || exit
+    major_copy_entry "$entry" "$2" || exit
   done
   edits=$(major_path_edits new)
   find "$2" -maxdepth 2 -type f \( -name '*.conf' -o -name patroni.dynamic.json \) -exec sed -E -i "$edits" {} +
 )
+
+# ENTRY FOLDER [CP-OPTION]
+major_copy_entry() {
+  if [ -d "$1" ] && [ ! -L "$1" ]; then
+    copy_contents "$1" "$2/${1##*/}" --remove-destination ${3:+"$3"}
+  else
+    cp -a --remove-destination ${3:+"$3"} "$1" "$2/"
+  fi
+}
 
 # In Debian's layout, no copy of the data includes the configuration.
 major_create_new_folder() {

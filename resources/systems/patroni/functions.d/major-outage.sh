@@ -176,7 +176,7 @@ major_move_log() (
   place=$(realpath "$aside/pg_wal")
   [ -d "$new_data/pg_wal.inside" ] || mv -T "$new_data/pg_wal" "$new_data/pg_wal.inside"
   major_empty "$place"
-  cp -a "$new_data/pg_wal.inside/." "$place"
+  copy_contents "$new_data/pg_wal.inside" "$place"
   sync -f "$place"
   major_run ln -s "$place" "$new_data/pg_wal"
   rm -r "$new_data/pg_wal.inside"
