@@ -160,12 +160,16 @@ blocked_beforehand() {
   on "$primary" 'mv /tmp/hangs /tmp/fails'
   sql "$primary" 'drop table archived; select pg_switch_wal()'
   on "$primary" 'pkill -STOP -f "autovacuum [l]auncher"'
+  await_status 1 'WAL archiver on .* fails'
   refused checks-failed "${switchover[@]}"
+  expect_output 'WAL archiver on .* fails'
+  exits 1 ctl preflight
   expect_output 'last attempt failed'
   expect_output 'autovacuum launcher, suspended until "kill -CONT'
   on "$primary" 'pkill -CONT -f "autovacuum [l]auncher"'
   on "$primary" 'rm /tmp/fails'
   sql "$primary" "select pg_terminate_backend(pid), pg_reload_conf() from pg_stat_activity where wait_event = 'PgSleep'"
+  await_status 0 Operational
   expect_equal "switchovers" "$(events switchover)" ''
 }
 
