@@ -10,7 +10,12 @@ bool RunHold::hasTakenOut(const NodeId& node) const
     return std::ranges::count(nodesOut, node) > 0;
 }
 
-bool RunHold::hasCaused(const quorum::Problem& problem) const { return tasks.contains(problem.id); }
+bool RunHold::hasCaused(const quorum::Problem& problem) const
+{
+    // A task that was opened on a node has the ID "paused/host-2", but its effect may show on all.
+    return std::ranges::any_of(
+        tasks, [&problem](const QString& task) { return task.section(u'/', 0, 0) == problem.id; });
+}
 
 Text RunHold::sentenceOn(const std::vector<NodeId>& nodes) const
 {

@@ -5,8 +5,24 @@
 #include "core/service/team/OtherRuns.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace quorate::service {
+namespace {
+
+/// An outage may pause or fence the cluster before it stops the first node.
+bool hasBegunOutage(const run::RunView& view)
+{
+    for (const run::StepView& step :
+         view.steps | std::views::take(view.stepNumber) | std::views::reverse) {
+        if (step.span != procedure::Span::Outage || step.attempts > 0) {
+            return step.span == procedure::Span::Outage;
+        }
+    }
+    return false;
+}
+
+} // namespace
 
 bool isInPlannedOutage(const ClusterStatus& status, const RunViewPtr& active)
 {
@@ -27,7 +43,9 @@ bool isInPlannedOutage(const ClusterStatus& status, const RunViewPtr& active)
 
 RunHold holdOf(const run::RunView& view)
 {
-    RunHold hold{.run = view.id, .nodesOut = view.nodesDown, .isOutage = !view.nodesDown.empty()};
+    RunHold hold{.run = view.id,
+                 .nodesOut = view.nodesDown,
+                 .isOutage = !view.nodesDown.empty() || hasBegunOutage(view)};
     std::ranges::copy_if(run::nodesOutOf(view), std::back_inserter(hold.nodesOut),
                          [&hold](const NodeId& node) { return !hold.hasTakenOut(node); });
     if (const run::StepView* step = run::currentStep(view); step != nullptr && step->attempts > 0) {

@@ -37,7 +37,6 @@ id: pausable-work
 title: Work
 system: pausable
 needs-package: false
-users: {cut-off: false, impact: None.}
 undo: Nothing.
 checks: [all-nodes-ready]
 )yaml";
@@ -50,6 +49,34 @@ steps:
         - {do: run, action: pause, opens: paused, title: Pause, limit: 5 min}
         - {do: run, action: wait, title: Work, limit: 5 min}
         - {do: run, action: resume, closes: paused, title: Resume, limit: 5 min}
+)yaml";
+
+/// Here the task belongs to a node, although the pause holds for all.
+constexpr const char* kPausingOnNodeSteps = R"yaml(
+obligations: [{id: paused, title: Failover is paused}]
+steps:
+  - on-nodes:
+      nodes: first
+      steps:
+        - {do: run, action: pause, opens: paused, title: Pause, limit: 5 min}
+        - {do: run, action: wait, title: Work, limit: 5 min}
+        - {do: run, action: resume, closes: paused, title: Resume, limit: 5 min}
+)yaml";
+
+/// Nothing is stopped yet, and no task names the pause.
+constexpr const char* kPausingInOutageSteps = R"yaml(
+obligations: [{id: stopped, title: The service is stopped}]
+steps:
+  - outage:
+      steps:
+        - on-nodes:
+            nodes: first
+            steps:
+              - {do: run, action: pause, title: Pause, limit: 5 min}
+              - {do: run, action: wait, title: Work, limit: 5 min}
+              - {do: run, action: stop, opens: stopped, title: Stop, limit: 5 min}
+              - {do: run, action: resume, closes: stopped, title: Resume, limit: 5 min}
+        - {do: wait-all-ready, title: Wait, limit: 5 min}
 )yaml";
 
 constexpr const char* kStoppingSteps = R"yaml(
@@ -76,10 +103,13 @@ protected:
     }
     void runUntilBusy(const char* steps)
     {
+        const bool isOutage = QByteArray(steps).contains("outage:");
+        const QByteArray users = isOutage ? "users: {cut-off: true, impact: No service.}"
+                                          : "users: {cut-off: false, impact: None.}";
         for (const char* home : {"home", "colleague"}) {
             const QByteArray folder = QByteArray(home) + "/systems/pausable/";
             hosts.write(folder + "system.yaml", kPausableSystem);
-            hosts.write(folder + "pausable-work.yaml", QByteArray(kPausableHead) + steps);
+            hosts.write(folder + "pausable-work.yaml", kPausableHead + users + steps);
             ASSERT_THAT(ctl(home, "connect --system pausable --accept-system --environment test "
                                   "--name shop a b c"),
                         HasSubstr("Connected"));
@@ -88,7 +118,10 @@ protected:
         const test::ProgramOutcome planned = test::runProgram(
             program, in("home", "plan --procedure pausable-work") << u"-o"_s << plan, kPatience);
         ASSERT_EQ(planned.exitCode, 0) << planned.errors.toStdString();
-        driver.start(program, in("home", "upgrade --yes") << u"--plan"_s << plan);
+        driver.start(program,
+                     in("home", isOutage ? "upgrade --yes --accept outage --accept users-cut-off"
+                                         : "upgrade --yes")
+                         << u"--plan"_s << plan);
         ASSERT_TRUE(
             test::waitUntil([this] { return QFile::exists(hosts.path("busy")); }, kPatience))
             << (driver.output() + driver.errors()).toStdString();
@@ -139,6 +172,24 @@ TEST_F(HeldByRun, APauseIsTheRunsDoingUntilTheRunHasEnded)
     ctl("home", "run cancel --now");
     EXPECT_THAT(ctl("home", "status"),
                 AllOf(HasSubstr("End the pause"), Not(HasSubstr("on purpose"))));
+}
+
+TEST_F(HeldByRun, SoIsAPauseWhoseTaskBelongsToOneNode)
+{
+    ASSERT_NO_FATAL_FAILURE(runUntilBusy(kPausingOnNodeSteps));
+    driver.killNow();
+    EXPECT_THAT(ctl("home", "status"),
+                AllOf(HasSubstr("has done this on purpose"), Not(HasSubstr("End the pause"))));
+}
+
+TEST_F(HeldByRun, AnOutageHoldsTheClusterFromItsFirstStep)
+{
+    ASSERT_NO_FATAL_FAILURE(runUntilBusy(kPausingInOutageSteps));
+    driver.killNow();
+    EXPECT_THAT(ctl("home", "status"),
+                AllOf(HasSubstr("stopped run first"), Not(HasSubstr("End the pause"))));
+    ctl("home", "run cancel --now");
+    EXPECT_THAT(ctl("home", "status"), HasSubstr("End the pause"));
 }
 
 TEST_F(HeldByRun, OnlyTheOtherNodesGetARepair)
