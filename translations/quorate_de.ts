@@ -29982,6 +29982,14 @@ Weitere Hilfe
         <source>archive_command of the new version, with its own place (not needed for pgBackRest)</source>
         <translation>archive_command der neuen Version, mit eigenem Ablageort (für pgBackRest nicht nötig)</translation>
     </message>
+    <message>
+        <source>The outage has not begun, and the hosts have been checked. After a pause of more than %1, all checks are repeated</source>
+        <translation>Die Ausfallzeit hat noch nicht begonnen, und die Hosts wurden geprüft. Nach einer Pause von mehr als %1 werden alle Prüfungen wiederholt</translation>
+    </message>
+    <message>
+        <source>is not allowed for a check that guards against a loss</source>
+        <translation>ist bei einer Prüfung, die vor einem Verlust schützt, nicht erlaubt</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>

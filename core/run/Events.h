@@ -28,7 +28,9 @@ enum class EngineVersion {
     ChecksEarly = 5,
     /// In a batch, a command for one stop does not dismiss another that would not recur.
     KeepsStops = 6,
-    Current = KeepsStops
+    /// Checks the hosts before the pause that precedes an outage.
+    ChecksBeforePause = 7,
+    Current = ChecksBeforePause
 };
 
 /// What a run that takes over begins with.

@@ -44,8 +44,8 @@ struct Inspect {
     procedure::InspectionRequest request;
     int serial = 0;
     Millis after{0};
-    /// If not empty: this host and those that are asked next, all long before their turn. The
-    /// driver may inspect them at the same time.
+    /// If not empty: this host and those that are asked next, all long before their turn or for
+    /// one outage. The driver may inspect them at the same time.
     std::vector<NodeId> survey{};
     bool operator==(const Inspect&) const = default;
 };
@@ -159,6 +159,9 @@ struct Watch {
     TimePoint servedSince{};         ///< earlier interruptions were planned, or have been reported
     Millis interruption{0}; ///< longer than allowed; the run stops before it disturbs another node
     bool isPastNoReturn = false; ///< a person has let the run go on at the point of no return
+    /// When the run paused before an outage whose hosts had passed their checks. Every action and
+    /// every other pause discards it.
+    std::optional<TimePoint> checkedAt{};
     bool operator==(const Watch&) const = default;
 };
 

@@ -59,6 +59,7 @@ struct HostCheck {
     QString hostKind{}; ///< if set, any ready node of this kind runs it for the node
     /// What follows if it cannot be made.
     enum class Doubt { Note, NeedsConsent, Expected } doubt = Doubt::Note;
+    bool isLasting = false; ///< only an administrator's change alters its result
 };
 
 /// The kind in a `host` of the form "any KIND"; otherwise empty.

@@ -9,6 +9,7 @@
 #include "core/system/check/Lint.h"
 
 #include <algorithm>
+#include <functional>
 
 namespace quorate::systems {
 namespace {
@@ -126,6 +127,7 @@ HostCheck standardNote(const char* id, const char* before, const char* script, c
 {
     HostCheck note = standardCheck(id, before, word(script), title, cure);
     note.severity = Severity::Info;
+    note.isLasting = true;
     return note;
 }
 
@@ -285,6 +287,9 @@ DueChecks dueChecks(const Definition& definition, const procedure::InspectionReq
     });
     if (isBefore && occasions.contains(word("roll-back"))) {
         useSecuredConfiguration(due); // a check that is asked alone needs the trials too
+    }
+    if (request.isRepeat) {
+        std::erase_if(due.checks, std::mem_fn(&HostCheck::isLasting));
     }
     std::erase_if(due.checks,
                   [only = request.only.split(u' ', Qt::SkipEmptyParts)](const HostCheck& one) {

@@ -14,6 +14,7 @@ struct InspectionRequest {
     Variables variables{};       ///< the package and the target version, if any
     QString only{};              ///< the ID of the one check to run; empty: all that are due
     std::vector<NodeId> batch{}; ///< the nodes that leave together, this one included; or empty
+    bool isRepeat = false;       ///< the node has passed recently, so lasting checks are left out
     bool operator==(const InspectionRequest&) const = default;
 };
 

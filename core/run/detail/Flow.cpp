@@ -353,6 +353,7 @@ void Flow::pause(PauseReason reason, const Text& what, std::optional<Error> erro
     m_state.phase = RunPhase::Paused;
     m_state.pausedAt = m_at;
     m_state.watch.early.reset();
+    m_state.watch.checkedAt.reset();
     m_state.attention = std::move(attention);
     touch();
 }

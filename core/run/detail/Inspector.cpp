@@ -11,6 +11,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <set>
 
 namespace quorate::run::detail {
 
@@ -111,6 +112,11 @@ procedure::InspectionRequest inspectionOfDone(const procedure::Plan& plan, const
 
 } // namespace
 
+bool Inspector::isBeforeOutage() const
+{
+    return m_state.stage == Stage::Preflight && beginsOutage(m_plan, m_state, m_state.current);
+}
+
 /// An outage begins only if all of its nodes can come back.
 std::vector<NodeId> Inspector::nodesToDisturb() const
 {
@@ -138,9 +144,13 @@ std::vector<NodeId> Inspector::survey() const
 {
     const std::vector<NodeId> next = nodesToDisturb();
     std::vector<NodeId> nodes = nodesToTry();
-    std::erase_if(nodes, [&](const NodeId& node) {
-        return clearedAt(node) >= 0 || std::ranges::count(next, node) > 0;
-    });
+    std::erase_if(nodes,
+                  [&next](const NodeId& node) { return std::ranges::count(next, node) > 0; });
+    if (isBeforeOutage()) {
+        const std::set<NodeId> together(next.begin(), next.end());
+        nodes.insert(nodes.end(), together.begin(), together.end());
+    }
+    std::erase_if(nodes, [this](const NodeId& node) { return clearedAt(node) >= 0; });
     return std::ranges::count(nodes, m_watch.asked) > 0 ? nodes : std::vector<NodeId>();
 }
 
@@ -194,6 +204,7 @@ void Inspector::noteEarlyAnswer()
 void Inspector::noteSent(int index)
 {
     m_watch.early.reset();
+    m_watch.checkedAt.reset();
     const std::vector<NodeId> batch = procedure::batchAt(m_plan, index).nodes;
     for (auto& [node, host] : m_watch.hosts) {
         if (std::ranges::count(disturbedBy(m_plan, index), node) > 0) {
@@ -284,6 +295,9 @@ void Inspector::ask(Millis after)
         isBack ? inspectionOfDone(m_plan, m_state, m_watch.asked)
                : inspectionFrom(m_plan, m_watch.asked, m_state.current);
     request.moment = isBack && unprovedRepairs().isEmpty() ? Moment::After : Moment::Before;
+    request.isRepeat =
+        isBeforeOutage() && m_watch.checkedAt
+        && std::chrono::abs(m_flow.now() - *m_watch.checkedAt) <= kLastingCheckAgeMax;
     m_flow.request(effect::Inspect{std::move(request), m_state.serial, after, survey()});
 }
 

@@ -24,6 +24,7 @@ private:
     using Results = std::vector<procedure::CheckResult>;
     using Moment = procedure::InspectionRequest::Moment;
 
+    [[nodiscard]] bool isBeforeOutage() const;
     [[nodiscard]] std::vector<NodeId> nodesToDisturb() const;
     [[nodiscard]] std::vector<NodeId> nodesToTry() const;
     [[nodiscard]] std::vector<NodeId> survey() const; ///< see effect::Inspect

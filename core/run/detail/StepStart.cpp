@@ -275,6 +275,7 @@ bool StepStart::mayBeginOutage()
 }
 
 /// The pause comes before the node's turn, so its checks are fresh however long the pause lasts.
+/// An outage is checked beforehand too, so that the operator can time it.
 bool StepStart::pausesAtNoReturn()
 {
     if (!m_plan.pausesAtNoReturn || m_state.watch.isPastNoReturn
@@ -286,6 +287,18 @@ bool StepStart::pausesAtNoReturn()
                              &procedure::PlanStep::pointOfNoReturn);
     if (point - m_plan.steps.begin() > endOfWork(m_plan, m_state.current)) {
         return false;
+    }
+    if (m_state.engine >= EngineVersion::ChecksBeforePause && m_state.watch.inspects
+        && beginsOutage(m_plan, m_state, m_state.current)) {
+        if (mayBeginOutage() && !Inspector(m_flow).inspectsBefore()) {
+            m_flow.pause(
+                PauseReason::PointOfNoReturn,
+                Text::tr("The outage has not begun, and the hosts have been checked. After "
+                         "a pause of more than %1, all checks are repeated")
+                    .arg(toDurationText(kLastingCheckAgeMax)));
+            m_state.watch.checkedAt = m_flow.now();
+        }
+        return true;
     }
     m_flow.pause(PauseReason::PointOfNoReturn,
                  point->span == procedure::Span::Outage

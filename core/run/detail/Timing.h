@@ -42,6 +42,8 @@ constexpr Millis kSlowStartGrace = Seconds(30);
 constexpr Millis kEarlyCheckLead = Seconds(4);
 /// How long after their beginning the result of those checks counts (docs/limits.md).
 constexpr Millis kEarlyCheckAgeMax = Seconds(6);
+/// How long the lasting checks count in the pause before an outage (docs/limits.md).
+constexpr Millis kLastingCheckAgeMax = std::chrono::hours(1);
 
 /// Jobs often take under a second, and a held connection makes a poll cheap.
 constexpr Millis kPollOfJobs = Millis(500);

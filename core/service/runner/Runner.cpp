@@ -552,10 +552,11 @@ void Runner::start(const run::effect::Inspect& effect)
             return m_inspect ? m_inspect(request, m_stop.get_token())
                              : ready<procedure::Inspection>(fail(cancelledError()));
         };
-        whenAnswered(m_survey.answer(effect, m_plan, m_state.current, inspect),
-                     [this, serial = effect.serial](Result<procedure::Inspection> answer) {
-                         feed(run::event::Inspected{serial, std::move(answer)});
-                     });
+        whenAnswered(
+            m_survey.answer(effect, run::planOf(m_plan, m_state), m_state.current, inspect),
+            [this, serial = effect.serial](Result<procedure::Inspection> answer) {
+                feed(run::event::Inspected{serial, std::move(answer)});
+            });
     });
 }
 

@@ -18,6 +18,7 @@ Async<procedure::Inspection> Survey::answer(const run::effect::Inspect& effect,
     for (const NodeId& node : effect.survey) {
         if (!m_begun.contains(node)) {
             procedure::InspectionRequest request = run::inspectionFrom(plan, node, step);
+            request.isRepeat = effect.request.isRepeat;
             request.variables[run::kCheckRound] = round;
             m_begun.emplace(node, inspect(request));
         }

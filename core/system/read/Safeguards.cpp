@@ -32,7 +32,7 @@ HostCheck readHostCheck(const Reading& file, const yaml::Entry& entry)
 {
     yaml::MapReader in(file.report, entry.value, word("preflight.") + entry.key,
                        fields({"title", "run", "request", "requests", "cure", "before", "after",
-                               "severity", "guards", "host"}));
+                               "severity", "guards", "lasting", "host"}));
     HostCheck check{entry.key,
                     in.prose(word("title")),
                     requiredInstruction(file, in),
@@ -52,6 +52,11 @@ HostCheck readHostCheck(const Reading& file, const yaml::Entry& entry)
     const QString usual = word(check.severity == Severity::Warning ? "loss" : "return");
     if (in.choiceOr(word("guards"), fields({"loss", "return"}), usual) == word("loss")) {
         check.doubt = HostCheck::Doubt::NeedsConsent;
+    }
+    check.isLasting = in.flagOr(word("lasting"), false);
+    if (check.isLasting && check.doubt == HostCheck::Doubt::NeedsConsent) {
+        in.reject(word("lasting"),
+                  Text::tr("is not allowed for a check that guards against a loss"));
     }
     if (in.has(word("host"))) {
         check.hostKind = readHostKind(file, in);

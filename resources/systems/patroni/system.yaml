@@ -261,6 +261,7 @@ preflight:
         [ "$status_value" = "$option" ] || die "$config_file changes the $field; Patroni is running with \"$status_value\"."
       done
     cure: Correct the configuration, and test it with patroni --validate-config.
+    lasting: true
   restored-paths:
     title: The configuration that a rollback restores still fits the data
     run: patroni_check_restored_paths
@@ -270,6 +271,7 @@ preflight:
     title: PostgreSQL accepts its configuration, libraries and certificates
     run: patroni_needs_database; postgres_validate
     cure: Correct the file, or the setting in Patroni from which it is written.
+    lasting: true
   recovery-flags:
     title: No recovery setting is left over
     run: |
@@ -287,6 +289,7 @@ preflight:
     title: The programs that Patroni and the switchover need can run
     run: '! is_occasion roll-back || not_applicable; patroni_check_tools' # a rollback repairs them
     cure: Install or repair the program, or correct bin_dir in Patroni's configuration.
+    lasting: true
   installed-tools:
     title: The programs that Patroni and the switchover need can run
     run: patroni_check_tools
@@ -442,16 +445,19 @@ preflight:
     run: major_begin_check; major_check_patroni_file
     cure: Correct Patroni's configuration, restart it, and rehearse again.
     before: [major-pause, major-detach]
+    lasting: true
   major-libraries:
     title: The new version has every extension and library
     run: major_begin_check; major_check_libraries
     cure: Install them for the new version, or drop what needs them.
     before: [major-pause, major-detach]
+    lasting: true
   major-settings:
     title: The new version accepts the settings
     run: major_begin_check; major_check_settings
     cure: Remove or replace the setting, in Patroni's configuration or with ALTER SYSTEM.
     before: [major-pause, major-detach]
+    lasting: true
   major-copy:
     title: The replica can copy the primary
     run: major_begin_check; major_check_copy
@@ -530,6 +536,7 @@ preflight:
     cure: Set those that should stay with patronictl edit-config.
     before: [major-pause]
     severity: info
+    lasting: true
   new-replica:
     title: A replica streams on the new version
     run: major_begin_check_of_kept; major_check_can_finish

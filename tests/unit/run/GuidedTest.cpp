@@ -101,6 +101,117 @@ TEST(Outage, ThePauseForItsPointOfNoReturnComesBeforeAnythingIsStopped)
     EXPECT_EQ(bench.actions(), "");
 }
 
+/// An outage of three nodes, with host checks and a pause before it.
+class CheckedOutage : public testing::Test {
+protected:
+    void start(EngineVersion engine = EngineVersion::Current)
+    {
+        bench.state = initialState(bench.plan, bench.state.id);
+        bench.journal.clear();
+        bench.feed(event::Started{bench.state.id, u"ops"_s, {}, {}, engine, true});
+        bench.feed(event::LeaseAnswered{false, std::optional(bench.now + std::chrono::hours(8))});
+    }
+    /// Goes on to the next stop or action. Returns each inspection, with the size of its survey.
+    std::string inspections()
+    {
+        QStringList seen;
+        for (bench.lookOn(); bench.state.stage == Stage::Preflight && !bench.state.attention;
+             bench.lookOn()) {
+            const auto asked = std::get<effect::Inspect>(bench.effects.back());
+            seen.append((asked.request.isRepeat ? u"repeat%1/%2"_s : u"full%1/%2"_s)
+                            .arg(asked.request.node.value.right(2))
+                            .arg(asked.survey.size()));
+            procedure::Inspection found;
+            if (asked.request.node.value == failing) {
+                found.checks.push_back({.id = u"backup"_s,
+                                        .severity = Severity::Error,
+                                        .outcome = procedure::CheckOutcome::Failed});
+            }
+            bench.feed(event::Inspected{asked.serial, found});
+        }
+        return seen.join(u' ').toStdString();
+    }
+    void reachPause()
+    {
+        start();
+        ASSERT_EQ(inspections(), kFull);
+        ASSERT_EQ(bench.attention(), u"point-of-no-return"_s);
+        ASSERT_EQ(bench.actions(), "");
+    }
+
+    static constexpr const char* kFull = "full-2/3 full-3/2 full-1/1";
+
+    GuidedRun bench{
+        procedure::makePlan(test::undoableProcedure().value(), test::appSnapshot(), {},
+                            {.parameters = {{u"forecast"_s, u"1 s"_s}}, .pausesAtNoReturn = true})
+            .value()};
+    QString failing;
+};
+
+TEST_F(CheckedOutage, OnlyWhatMayHaveChangedIsRepeatedAfterThePauseAndACrash)
+{
+    ASSERT_NO_FATAL_FAILURE(reachPause());
+    bench.wait(minutes(50));
+    bench.crash();
+    EXPECT_EQ(bench.attention(), u"point-of-no-return"_s);
+    bench.give(RunCommand::Resume);
+    EXPECT_EQ(inspections(), "repeat-2/3 repeat-3/2 repeat-1/1");
+    EXPECT_EQ(bench.actions(), "stop-2");
+}
+
+TEST_F(CheckedOutage, AfterALongPauseAllChecksAreRepeated)
+{
+    ASSERT_NO_FATAL_FAILURE(reachPause());
+    bench.wait(minutes(61));
+    bench.give(RunCommand::Resume);
+    EXPECT_EQ(inspections(), kFull);
+    EXPECT_EQ(bench.actions(), "stop-2");
+}
+
+TEST_F(CheckedOutage, AFindingAfterThePauseStopsTheRunAndItsRepairIsCheckedInFull)
+{
+    ASSERT_NO_FATAL_FAILURE(reachPause());
+    failing = u"node-3"_s;
+    bench.give(RunCommand::Resume);
+    EXPECT_EQ(inspections(), "repeat-2/3 repeat-3/2");
+    EXPECT_EQ(reasonOf(bench.state.attention), PauseReason::PreflightFailed);
+    EXPECT_EQ(bench.actions(), "");
+    failing.clear();
+    bench.give(RunCommand::Resume);
+    EXPECT_EQ(inspections(), kFull);
+}
+
+TEST_F(CheckedOutage, ResumingAfterAFailedCheckDoesNotPassThePause)
+{
+    failing = u"node-2"_s;
+    start();
+    inspections();
+    EXPECT_EQ(reasonOf(bench.state.attention), PauseReason::PreflightFailed);
+    failing.clear();
+    bench.give(RunCommand::Resume);
+    EXPECT_EQ(inspections(), kFull);
+    EXPECT_EQ(bench.attention(), u"point-of-no-return"_s);
+}
+
+TEST_F(CheckedOutage, ANodeThatFallsSilentInThePauseKeepsItFromBeginning)
+{
+    ASSERT_NO_FATAL_FAILURE(reachPause());
+    bench.node(1).answers = false;
+    bench.give(RunCommand::Resume);
+    inspections();
+    EXPECT_EQ(bench.attention(), u"outage-refused"_s);
+    EXPECT_EQ(bench.actions(), "");
+}
+
+TEST_F(CheckedOutage, ARunOfAnEarlierReleasePausesFirst)
+{
+    start(EngineVersion::KeepsStops);
+    EXPECT_EQ(inspections(), "");
+    EXPECT_EQ(bench.attention(), u"point-of-no-return"_s);
+    bench.give(RunCommand::Resume);
+    EXPECT_EQ(inspections(), kFull);
+}
+
 TEST(Outage, DoesNotBeginWhileANodeIsSilent)
 {
     GuidedRun bench;

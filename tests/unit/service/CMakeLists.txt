@@ -39,6 +39,10 @@ quorate_test(NAME run_hold IN integration_tests LABEL integration TIMEOUT 300
   SOURCES
     RunHoldTest.cpp
   PROGRAMS quoratectl)
+quorate_test(NAME outage_checks IN integration_tests LABEL integration TIMEOUT 300
+  SOURCES
+    OutageChecksTest.cpp
+  PROGRAMS quoratectl)
 quorate_test(NAME old_release IN integration_tests LABEL integration
   SOURCES
     OldAlertsTest.cpp

@@ -195,7 +195,8 @@ Async<Inspection> Inspector::inspect(procedure::InspectionRequest request, std::
 Async<Inspection> Inspector::inspectNow(const procedure::InspectionRequest& request,
                                         const std::stop_token& stop)
 {
-    if (request.moment != procedure::InspectionRequest::Moment::Before || !request.only.isEmpty()) {
+    if (request.moment != procedure::InspectionRequest::Moment::Before || !request.only.isEmpty()
+        || request.isRepeat) {
         return runDueChecks(request, stop);
     }
     // The configuration on disk may name other certificates than at the last discovery.
