@@ -1435,6 +1435,10 @@
         <source>in maintenance</source>
         <translation>in Wartung</translation>
     </message>
+    <message>
+        <source>Unfinished upgrade</source>
+        <translation>Upgrade nicht abgeschlossen</translation>
+    </message>
 </context>
 <context>
     <name>Support</name>
@@ -29981,6 +29985,62 @@ Weitere Hilfe
     <message>
         <source>archive_command of the new version, with its own place (not needed for pgBackRest)</source>
         <translation>archive_command der neuen Version, mit eigenem Ablageort (für pgBackRest nicht nötig)</translation>
+    </message>
+    <message>
+        <source>Its time is in the future. Check the clocks</source>
+        <translation>Ihre Zeit liegt in der Zukunft. Prüfen Sie die Uhren</translation>
+    </message>
+    <message>
+        <source>The node reports no valid time</source>
+        <translation>Der Knoten meldet keine gültige Zeit</translation>
+    </message>
+    <message>
+        <source>There was none at that time</source>
+        <translation>Zu diesem Zeitpunkt gab es keine</translation>
+    </message>
+    <message>
+        <source>Last backup: never</source>
+        <translation>Letzte Sicherung: nie</translation>
+    </message>
+    <message>
+        <source>Last backup: unknown</source>
+        <translation>Letzte Sicherung: unbekannt</translation>
+    </message>
+    <message>
+        <source>Last backup: %1 ago</source>
+        <translation>Letzte Sicherung: vor %1</translation>
+    </message>
+    <message>
+        <source>%1 (checked %2 ago)</source>
+        <translation>%1 (geprüft vor %2)</translation>
+    </message>
+    <message>
+        <source>Roll back to %1 %2</source>
+        <translation>Rollback auf %1 %2</translation>
+    </message>
+    <message>
+        <source>Roll back to %1 %2 from %3</source>
+        <translation>Rollback von %3 auf %1 %2</translation>
+    </message>
+    <message>
+        <source>Upgrade %1</source>
+        <translation>%1 aktualisieren</translation>
+    </message>
+    <message>
+        <source>Rehearse the upgrade of %1</source>
+        <translation>Probelauf für das Upgrade von %1</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade of %1</source>
+        <translation>Upgrade von %1 abschließen</translation>
+    </message>
+    <message>
+        <source>%1 %2 before, %3 after</source>
+        <translation>%1: vorher %2, nachher %3</translation>
+    </message>
+    <message>
+        <source>%1 from version %2</source>
+        <translation>%1: von Version %2</translation>
     </message>
     <message>
         <source>The outage has not begun, and the hosts have been checked. After a pause of more than %1, all checks are repeated</source>

@@ -44,6 +44,7 @@ quorate_library(NAME procedure
     Values.cpp
     Words.cpp
     Work.cpp
+    WorkVersions.cpp
     yaml/Yaml.cpp
     yaml/YamlMerge.cpp
     yaml/YamlReader.cpp

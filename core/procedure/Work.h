@@ -31,15 +31,16 @@ enum class WorkKind : std::uint8_t {
 [[nodiscard]] const QStringList& workKindWords();
 [[nodiscard]] QString toString(WorkKind kind);
 
-/// What the operator asked for. A procedure has the first three fields, and its plan adds the rest.
+/// What the operator asked for. Its plan adds the versions and nodes to what a procedure has.
 struct Work {
     WorkKind kind = WorkKind::Other;
     QString component{}; ///< empty: the main one
     /// It moves the data to another series, or ends such an upgrade by finishing or rolling back.
     bool isMajor = false;
-    QStringList from{};          ///< the component's versions on the nodes, each once
-    QString to{};                ///< empty if it installs no particular version
+    QStringList from{};          ///< the component's versions that it replaces, each once
+    QString to{};                ///< empty if it leads to no particular version
     std::vector<NodeId> nodes{}; ///< empty: the whole cluster
+    QString name{}; ///< of a further component: "PostgreSQL"; earlier releases stored none
     bool operator==(const Work&) const = default;
 
     /// Whether it gives up a kept node, and with it either the new data or the old.

@@ -38,10 +38,10 @@ QString countOf(qsizetype count, const QString& noun)
 
 QString whatChanges(const Plan& plan)
 {
+    const procedure::PlanSummary summary = procedure::summarise(plan);
     QStringList lines{Text::sentences({plan.procedureTitle}).english(),
-                      plan.installs()
-                          ? Text::sentences({procedure::summarise(plan).title}).english()
-                          : QString()};
+                      summary.method.isEmpty() ? QString()
+                                               : Text::sentences({summary.title}).english()};
     if (plan.package) {
         const procedure::PlanPackage& package = *plan.package;
         QStringList files;

@@ -67,6 +67,7 @@ Result<Replayed> replayRun(const procedure::Plan& plan, const RunId& id,
     run::RunState state = run::initialState(plan, id);
     Observer observer;
     detail::IncidentFinder incidents;
+    SnapshotPtr firstSeen;
     for (const run::JournalRecord& record : records) {
         if (record.kind != QLatin1String("event")) {
             continue;
@@ -81,6 +82,7 @@ Result<Replayed> replayRun(const procedure::Plan& plan, const RunId& id,
         if (!transition.accepted) {
             return fail(notOfThisPlan(record.sequence));
         }
+        firstSeen = firstSeen ? firstSeen : state.live.snapshot;
         observer.after(*happened, state);
         incidents.after(plan, *happened, state);
     }
@@ -89,7 +91,8 @@ Result<Replayed> replayRun(const procedure::Plan& plan, const RunId& id,
     out.view.planHash = procedure::planHash(plan);
     out.history = {.seen = state.live.snapshot,
                    .moments = observer.take(),
-                   .incidents = incidents.finish(out.view, now)};
+                   .incidents = incidents.finish(out.view, now),
+                   .firstSeen = firstSeen};
     return out;
 }
 

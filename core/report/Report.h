@@ -38,6 +38,7 @@ struct History {
     SnapshotPtr seen; ///< the last snapshot in the journal
     std::vector<Moment> moments;
     std::vector<Incident> incidents{};
+    SnapshotPtr firstSeen{}; ///< the first snapshot in the journal
 };
 
 struct Replayed {

@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/domain/Components.h"
+#include "core/domain/KeptNode.h"
+#include "core/procedure/WorkVersions.h"
 #include "core/report/Incidents.h"
 #include "core/report/PackageChanges.h"
 #include "core/report/PlanParts.h"
@@ -35,6 +38,33 @@ QString scopeOf(const run::RunView& view)
              timeText(view.startedAt));
 }
 
+/// "PostgreSQL 15.20 before, 17.12 after"
+QString versionsRemark(const run::RunView& view, const History& history)
+{
+    if (!history.seen || view.phase == run::RunPhase::TakenOver) {
+        return {};
+    }
+    procedure::Work work = view.work;
+    if (work.from.isEmpty() && history.firstSeen && view.lineage.previous.isEmpty()) {
+        work = withReportedVersions(work, *history.firstSeen); // the plans of 0.6 have none
+    }
+    return workResult(work, *history.seen).english();
+}
+
+QString overridesRemark(const run::RunView& view)
+{
+    QStringList checks;
+    for (const run::OverrideView& given : view.overrides) {
+        checks.append(u"%1 on %2 (%3)"_s.arg(
+            given.check, given.node ? given.node->value : u"all nodes"_s, given.by));
+    }
+    checks.removeDuplicates();
+    if (const qsizetype more = checks.size() - qsizetype(kIncidentsInSummary); more > 1) {
+        checks = checks.first(kIncidentsInSummary) << u"%1 more, listed below"_s.arg(more);
+    }
+    return checks.join(u"; ");
+}
+
 doc::Banner resultBanner(const run::RunView& view, const procedure::Plan& plan,
                          const History& history, TimePoint now)
 {
@@ -46,6 +76,8 @@ doc::Banner resultBanner(const run::RunView& view, const procedure::Plan& plan,
         view.result().english(),
         run::outageFirst(view, view.sentence).english(),
         {{u"Ticket"_s, plan.ticket},
+         {u"Versions"_s, versionsRemark(view, history)},
+         {u"Overridden checks"_s, overridesRemark(view)},
          {u"Take-over"_s, Text::sentences(view.lineage.notes).english()},
          {u"Scope"_s, scopeOf(view)},
          {u"Outcome"_s,
@@ -129,22 +161,56 @@ bool isLeftToSuccessor(const run::RunView& view, const run::StepView& step)
            && step.endedAt == view.endedAt;
 }
 
-doc::Table versionsTable(const run::RunView& view, const std::vector<detail::NodeLine>& nodes)
+/// "PostgreSQL 15.20"; empty if the node has reported none.
+QString componentVersion(const procedure::Work& work, const SnapshotPtr& snapshot,
+                         const NodeId& node)
+{
+    const NodeRecord* record = snapshot ? snapshot->node(node) : nullptr;
+    const QString version = record != nullptr && record->last
+                                ? factOf(record->last->self, kComponentPrefix + work.component)
+                                : QString();
+    return version.isEmpty()
+               ? QString()
+               : (isKept(*snapshot, node) ? u"%1 %2 (kept)"_s : u"%1 %2"_s).arg(work.name, version);
+}
+
+/// Of the component that the run changes, before and after it. Either is empty if it is not known.
+std::pair<QString, QString> versionsOfLine(const run::RunView& view, const History& history,
+                                           const detail::NodeLine& node)
+{
+    const procedure::Work& work = view.work;
+    if (work.name.isEmpty()) {
+        return {node.before.isNull() ? QString() : node.before.toString(),
+                node.after ? node.after->toString() : QString()};
+    }
+    // A run that took over first saw the nodes halfway through the change.
+    QString before = view.lineage.previous.isEmpty()
+                         ? componentVersion(work, history.firstSeen, node.id)
+                         : QString();
+    if (before.isEmpty() && !work.releasesKeptNode() && !work.from.isEmpty()) {
+        before = work.name + u' ' + work.from.join(u" or ");
+    }
+    return {before, componentVersion(work, history.seen, node.id)};
+}
+
+doc::Table versionsTable(const run::RunView& view, const procedure::Plan& plan,
+                         const History& history)
 {
     doc::Table table{u"Node,Before,After,Last observed,"_s.split(u',')};
-    for (const detail::NodeLine& node : nodes) {
+    for (const detail::NodeLine& node : detail::nodeLines(plan, history)) {
         const bool isOutdated = std::ranges::any_of(view.steps, [&](const run::StepView& step) {
             return step.node == node.id && isLeftToSuccessor(view, step);
         });
         const auto shown = [&node](const QString& version) {
-            return node.kind.isUpgraded ? version : u"-"_s;
+            const QString known = version.isEmpty() ? u"Not observed"_s : version;
+            return node.kind.isUpgraded ? known : u"-"_s;
         };
+        const auto [before, after] = versionsOfLine(view, history, node);
         table.rows.push_back(
             {{node.kind == NodeKind{} ? node.id.value
                                       : u"%1 (%2)"_s.arg(node.id.value, node.kind.id),
-              shown(node.before.isNull() ? u"Not observed"_s : node.before.toString()),
-              shown(node.after && !isOutdated ? node.after->toString() : u"Not observed"_s),
-              timeText(node.seenAt), node.isUpgraded ? QString() : u"Not part of this run"_s}});
+              shown(before), shown(isOutdated ? QString() : after), timeText(node.seenAt),
+              node.isUpgraded ? QString() : u"Not part of this run"_s}});
     }
     return table;
 }
@@ -308,7 +374,7 @@ doc::Document runDocument(const run::RunView& view, const procedure::Plan& plan,
     addAvailability(out, run::availabilityOf(view, now));
     out.add(doc::Heading{view.rolledBackBy.isEmpty() ? u"Versions"_s
                                                      : u"Versions before the rollback"_s},
-            versionsTable(view, detail::nodeLines(plan, history)));
+            versionsTable(view, plan, history));
     addPackages(out, packageChanges(view, plan));
     out.add(doc::Heading{countsVoters(plan.cluster.rules) ? u"Voters ready"_s : u"Nodes ready"_s},
             detail::votersChart(view, now));

@@ -28,8 +28,11 @@ void assignByReference(const Definition& definition, procedure::Procedure& each)
     for (const Component& component : definition.components) {
         if (each.id == component.procedure || each.id == component.seriesProcedure) {
             each.work.kind = WorkKind::Upgrade;
-            each.work.component =
-                component == definition.components.front() ? QString() : component.id;
+            if (component != definition.components.front()) {
+                each.work.component = component.id;
+                each.work.name =
+                    component.title.isEmpty() ? component.id : component.title.english();
+            }
             each.work.isMajor = each.work.isMajor || each.id == component.seriesProcedure;
         }
     }
@@ -68,6 +71,7 @@ void assignWork(const Definition& definition, std::vector<procedure::Procedure*>
             if (each->id == upgrade->rehearsal || each->id == upgrade->finish
                 || each->id == upgrade->rollback) {
                 each->work.component = upgrade->work.component;
+                each->work.name = upgrade->work.name;
             }
         }
     }

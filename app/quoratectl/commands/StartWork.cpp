@@ -156,8 +156,7 @@ bool isPlanConfirmed(Session& session, const WorkDriver& driver)
     }
     if (!session.arguments().json()) {
         const procedure::PlanSummary summary = procedure::summarise(plan);
-        printHead(
-            Text::join({summary.title, plan.installs() ? plan.procedureTitle : Text()}, " · "));
+        printHead(Text::join({summary.title, summary.method}, " · "));
         print(Text::tr("Order: %1").arg(summary.order));
         print(Text::tr("Users: %1").arg(summary.users));
         print(Text::tr("If it fails: %1").arg(summary.ifItFails));

@@ -157,14 +157,15 @@ private:
     void work(yaml::MapReader& in)
     {
         yaml::MapReader fields(m_report, in.map(word("work")), word("work"),
-                               word("kind,component,major,from,to,nodes").split(u','));
+                               word("kind,component,name,major,from,to,nodes").split(u','));
         const qsizetype kind =
             workKindWords().indexOf(fields.choice(word("kind"), workKindWords()));
         Work& read = m_plan.work.emplace(Work{.kind = WorkKind(std::max<qsizetype>(kind, 0)),
                                               .component = fields.textOr(word("component"), {}),
                                               .isMajor = fields.flagOr(word("major"), false),
                                               .from = fields.texts(word("from")),
-                                              .to = fields.textOr(word("to"), {})});
+                                              .to = fields.textOr(word("to"), {}),
+                                              .name = fields.textOr(word("name"), {})});
         for (const QString& node : fields.texts(word("nodes"))) {
             read.nodes.push_back(NodeId{node});
         }

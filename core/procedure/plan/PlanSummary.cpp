@@ -8,6 +8,7 @@
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/StepEffects.h"
 #include "core/procedure/Undoing.h"
+#include "core/procedure/WorkVersions.h"
 #include "core/procedure/plan/NoReturn.h"
 
 #include <algorithm>
@@ -138,6 +139,9 @@ PlanSummary summarise(const Plan& plan, const std::optional<NodeId>& leader)
     } else {
         out.title = plan.installs() ? titleWithVersions(plan, out.action) : out.action;
     }
+    const Text named = plan.installs() ? Text() : workTitle(workOf(plan));
+    out.title = named.isEmpty() ? out.title : named;
+    out.method = plan.installs() || !named.isEmpty() ? plan.procedureTitle : Text();
     for (const PlanWarning& note : plan.warnings) {
         if (note.severity == Severity::Info) {
             (isRoutineNote(note) ? out.notes : out.risks).append(note.text);

@@ -8,6 +8,7 @@ namespace quorate::procedure {
 /// What an operator decides on: what will happen, what users notice, and the way back.
 struct PlanSummary {
     Text title{};  ///< "Upgrade 3 nodes from version 4.0.7 to 4.1.5"
+    Text method{}; ///< the procedure's title, if `title` names versions in its place
     Text action{}; ///< "Upgrade 3 nodes"
     Text order{};  ///< with the duration
     Text users{};

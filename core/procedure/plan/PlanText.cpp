@@ -193,6 +193,7 @@ void writeWork(Writer& out, const Work& work)
     out.open("work");
     out.text("kind", toString(work.kind));
     out.textUnlessEmpty("component", work.component);
+    out.textUnlessEmpty("name", work.name);
     out.flagUnless("major", work.isMajor, false);
     list("from", work.from);
     out.textUnlessEmpty("to", work.to);

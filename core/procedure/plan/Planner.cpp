@@ -2,13 +2,13 @@
 #include "core/procedure/plan/Planner.h"
 
 #include "core/domain/ClusterTraits.h"
-#include "core/domain/Components.h"
 #include "core/domain/Updates.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/Parameters.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/Words.h"
+#include "core/procedure/WorkVersions.h"
 #include "core/procedure/plan/HookSteps.h"
 #include "core/procedure/plan/Keeping.h"
 #include "core/procedure/plan/Methods.h"
@@ -203,15 +203,8 @@ void copyHead(Plan& plan, const Procedure& procedure, const ClusterSnapshot& sna
 Plan withWork(Plan plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
               const PlanOptions& options)
 {
-    Work& work = plan.work.emplace(plannedWork(procedure.work, plan));
-    work.nodes = options.nodes;
-    for (const NodeRecord& node : snapshot.nodes) {
-        const QString version =
-            node.last ? factOf(node.last->self, kComponentPrefix + work.component) : QString();
-        if (!version.isEmpty() && !work.from.contains(version)) {
-            work.from.append(version);
-        }
-    }
+    plan.work = withReportedVersions(plannedWork(procedure.work, plan), snapshot);
+    plan.work->nodes = options.nodes;
     return plan;
 }
 

@@ -65,8 +65,9 @@ QString withNodeNames(const QString& id, const std::vector<NodeId>& nodes)
 /// A further component's bare number may be a new major version, which `latest` never reaches.
 QString seriesAskedFor(const Work& work)
 {
-    return !work.component.isEmpty() && work.to.toInt() > 0 ? QString(kNewSeries + work.to)
-                                                            : QString();
+    return !work.component.isEmpty() && !work.releasesKeptNode() && work.to.toInt() > 0
+               ? QString(kNewSeries + work.to)
+               : QString();
 }
 
 bool isKnownToBePatched(const NodeId& node, const UpdateSurvey& updates, TimePoint now)

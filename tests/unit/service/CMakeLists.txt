@@ -34,6 +34,7 @@ quorate_test(NAME service_unit IN service_tests LABEL unit TIMEOUT 1200
     WatchLockTest.cpp
     WorkDriverTest.cpp
     WorkTest.cpp
+    WorkVersionsTest.cpp
   LINKS quorate::fixtures quorate::service quorate::simulate quorate::transport_support)
 quorate_test(NAME run_hold IN integration_tests LABEL integration TIMEOUT 300
   SOURCES

@@ -36,7 +36,9 @@ TEST_F(WorkOf, EachProcedureComesFromItsDefinition)
           std::pair("start", Work{WorkKind::Recover}),
           std::pair("certificates-recovery", Work{WorkKind::ReplaceCertificates}),
           std::pair("move-role", Work{})}) {
-        EXPECT_EQ(shipped(name).work, work) << name;
+        Work named = work;
+        named.name = work.component.isEmpty() ? QString() : u"PostgreSQL"_s;
+        EXPECT_EQ(shipped(name).work, named) << name;
     }
 }
 

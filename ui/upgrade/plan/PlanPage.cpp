@@ -121,7 +121,7 @@ std::vector<KeyValueItem> planFacts(const UpgradeController& wizard, const proce
     };
     const bool hurts = service::disconnectsUsers(plan) || plan.hasOutage();
     std::vector<KeyValueItem> facts{
-        {PlanPage::tr("Method"), plan.installs() ? plan.procedureTitle.translated() : QString()},
+        {PlanPage::tr("Method"), summary.method.translated()},
         {PlanPage::tr("Order"), summary.order.translated()},
         {PlanPage::tr("Users"), summary.users.translated(), TextStyle::Body,
          hurts ? Tone::Warn : Tone::Plain, hurts ? Glyph::Triangle : Glyph::None},
