@@ -5,6 +5,7 @@
 #include "core/domain/ControlPlane.h"
 #include "core/domain/Figures.h"
 #include "core/domain/KeptNode.h"
+#include "core/domain/ReportedBackup.h"
 #include "core/quorum/Service.h"
 #include "core/run/InspectionText.h"
 #include "core/run/Unserved.h"
@@ -114,6 +115,15 @@ QJsonObject serviceJson(const quorum::Assessment& assessment)
             {QStringLiteral("problems"), problems}};
 }
 
+QJsonObject reportedBackupJson(const ReportedBackup& backup)
+{
+    const QString answer = backup.endedAt ? u"known"_s : u"none"_s;
+    return {{u"state"_s, backup.isUnknown() ? u"unknown"_s : answer},
+            {u"endedAt"_s, timeOrNull(backup.endedAt)},
+            {u"checkedAt"_s, timeOrNull(backup.checkedAt)},
+            {u"reason"_s, backup.whyUnknown.english()}};
+}
+
 QJsonObject stepJson(const run::StepView& step)
 {
     QJsonObject out{{QStringLiteral("id"), step.id.value},
@@ -208,13 +218,17 @@ QJsonObject toJson(const service::ClusterStatus& status, TimePoint now)
             otherRuns.append(summaryOf(*other, status.identity));
         }
     }
-    return {{QStringLiteral("cluster"), cluster},
-            {QStringLiteral("otherRuns"), otherRuns},
-            {QStringLiteral("quorum"), quorum},
-            {QStringLiteral("service"), serviceJson(assessment)},
-            {QStringLiteral("nodes"), nodesJson(status, now)},
-            {QStringLiteral("disagreements"), disagreements},
-            {QStringLiteral("observedAt"), timeOrNull(status.snapshot->oldestAnswer())}};
+    QJsonObject out{{QStringLiteral("cluster"), cluster},
+                    {QStringLiteral("otherRuns"), otherRuns},
+                    {QStringLiteral("quorum"), quorum},
+                    {QStringLiteral("service"), serviceJson(assessment)},
+                    {QStringLiteral("nodes"), nodesJson(status, now)},
+                    {QStringLiteral("disagreements"), disagreements},
+                    {QStringLiteral("observedAt"), timeOrNull(status.snapshot->oldestAnswer())}};
+    if (const auto backup = reportedBackupIn(*status.snapshot, status.assessedAt)) {
+        out[u"lastBackup"] = reportedBackupJson(*backup);
+    }
+    return out;
 }
 
 QJsonObject toJson(const Package& package)

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Restarting nodes, and what the node table says in an outage.
+// Restarting nodes, what the node table says in an outage, and a kept node.
 #include "app/screenshots/Scenes.h"
 
 #include "tests/fixtures/CancelledRestart.h"
+#include "tests/fixtures/PostgresCluster.h"
+#include "ui/cluster/Pane.h"
 
 namespace quorate::scenes {
 namespace {
@@ -56,6 +58,45 @@ QWidget* restartCancelled(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return showRestartRun(stage, theme, fixtures::cancelledRestart());
 }
 
+QWidget* overviewWithKeptNode(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    fixtures::FixtureUpgradeService upgrades;
+    fixtures::PostgresCluster cluster(upgrades);
+    cluster.upgrade();
+    cluster.backUp(std::chrono::hours(3));
+    service::ClusterStatus status = cluster.status();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    for (NodeRecord& node : snapshot->nodes) {
+        if (node.last) {
+            node.last->self.roles = {u"etcd member"_s};
+            if (node.name == u"kv-2") {
+                node.last->self.roles.prepend(u"replica in sync"_s);
+            }
+        }
+    }
+    status.snapshot = snapshot;
+    status.assessment = quorum::assess(*snapshot, status.assessedAt, {}, {});
+    showEtcdPane(stage, theme, status, "overviewPane");
+    stage->clusters.at(0).offline().able.staging = true;
+    stage->upgrades.nextPlan = cluster.planOf(u"major-rollback"_s);
+    return stage->window.get();
+}
+
+QWidget* homeWithKeptNode(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    overviewWithKeptNode(stage, theme);
+    stage->window->showHome();
+    return stage->window.get();
+}
+
+QWidget* majorRollbackPlan(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    auto* overview = overviewWithKeptNode(stage, theme)->findChild<ui::Pane*>(u"overviewPane"_s);
+    Q_EMIT overview->linkChosen(u"kept:roll-back"_s);
+    settleWizard(*stage);
+    return stage->window.get();
+}
+
 } // namespace
 
 std::vector<Scene> nodeScenes()
@@ -64,6 +105,9 @@ std::vector<Scene> nodeScenes()
             {QStringLiteral("nodes-outage"), nodesInOutage},
             {QStringLiteral("overview-without-quorum"), overviewWithoutQuorum},
             {QStringLiteral("overview-damaged-member"), damagedMember},
+            {QStringLiteral("overview-kept-node"), overviewWithKeptNode},
+            {QStringLiteral("home-kept-node"), homeWithKeptNode},
+            {QStringLiteral("plan-major-rollback"), majorRollbackPlan},
             {QStringLiteral("run-paused-on-request"), restartPaused},
             {QStringLiteral("run-cancelled"), restartCancelled}};
 }

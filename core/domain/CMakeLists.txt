@@ -16,6 +16,7 @@ quorate_library(NAME domain
     Package.cpp
     PackageVersion.cpp
     PlatformFacts.cpp
+    ReportedBackup.cpp
     RunRecord.cpp
     SshHost.cpp
     TypedText.cpp

@@ -8,6 +8,7 @@
 #include "core/domain/HostNotes.h"
 #include "core/domain/KeptNode.h"
 #include "core/domain/OwnWords.h"
+#include "core/domain/ReportedBackup.h"
 #include "core/domain/Symptoms.h"
 #include "core/procedure/Paths.h"
 
@@ -307,7 +308,7 @@ const QStringList& pollFields()
                        "warnings,errors,rebootNeeded,updatesAvailable,facts,unknown,kind,members,"
                        "votersReady,owns,serving,servingReason,canTakeOver,takeOverReason,peers,"
                        "agree,needsOwner,problems,figures,symptoms,components,words,cleanup,kept,"
-                       "rehearsal")
+                       "rehearsal,backup")
             .split(u',');
     return fields;
 }
@@ -338,6 +339,7 @@ Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, 
     readFacts(in, self, "words", kWordPrefix);
     readFacts(in, self, "kept", kKeptPrefix);
     readFacts(in, self, "rehearsal", kRehearsalPrefix);
+    readFacts(in, self, "backup", kBackupPrefix);
     readLists(in, self);
     self.service = readServiceReport(in);
     self.figures = readFigures(in, output.value(u"figures"));

@@ -4,6 +4,7 @@
 #include "core/domain/ClusterSize.h"
 #include "core/domain/HostNotes.h"
 #include "core/domain/PlatformFacts.h"
+#include "core/product/Backups.h"
 #include "core/product/UpdateBoard.h"
 #include "core/quorum/Service.h"
 #include "core/service/change/StepEntries.h"
@@ -337,6 +338,19 @@ QString versionsText(const ClusterSnapshot& snapshot)
                          .arg(it->first.toString(), it->second.join(QStringLiteral(", "))));
     }
     return parts.join(QStringLiteral(" · "));
+}
+
+AttentionItem backupItem(const ReportedBackup& backup, TimePoint now)
+{
+    AttentionItem item{.id = u"backup"_s, .text = backup.sentence(now).translated()};
+    if (backup.isUnknown()) {
+        item.glyph = Glyph::Ring;
+        item.tone = Tone::Unknown;
+    } else if (backup.endedAt && now - *backup.endedAt <= product::kBackupOldAfter) {
+        item.glyph = Glyph::Check;
+        item.tone = Tone::Plain;
+    }
+    return item;
 }
 
 QString leaseText(const service::ClusterStatus& status, TimePoint now)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/domain/ReportedBackup.h"
 #include "core/domain/Updates.h"
 #include "core/product/Licence.h"
 #include "core/run/RunView.h"
@@ -45,6 +46,8 @@ namespace quorate::ui {
 [[nodiscard]] std::vector<EventItem> eventsOf(const std::vector<store::ActivityEntry>& entries,
                                               const std::vector<service::Outage>& outages,
                                               const ClusterId& cluster, TimePoint now);
+/// The line about the last backup, whose tone says whether it is recent.
+[[nodiscard]] AttentionItem backupItem(const ReportedBackup& backup, TimePoint now);
 /// New versions, security updates and needed reboots.
 [[nodiscard]] std::vector<AttentionItem> attentionOf(const UpdateSurvey& hosts, TimePoint now);
 

@@ -123,6 +123,9 @@ OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidg
                           tr("Quorate is contacting the nodes in the cluster file."));
     tableCard->add(m_table, 1);
     column->addWidget(tableCard);
+    m_backup = new AttentionList(context.theme, this);
+    m_backup->hide();
+    column->addWidget(m_backup);
     m_metering = new AttentionList(context.theme, this);
     m_metering->setObjectName(QStringLiteral("meteringLink"));
     m_metering->setItems({{QStringLiteral("metering"), Glyph::Activity, Tone::Muted,
@@ -235,11 +238,17 @@ void OverviewPane::refresh()
                            && cluster()->platform().offered<platform::Metering>().has_value());
     if (cluster() == nullptr) {
         m_model->setRows({});
+        m_backup->hide();
         return;
     }
     const auto status = cluster()->status();
     const TimePoint now = m_context.clock.now();
     m_choice->changeRows([&] { showNodes(*m_model, *cluster(), m_context.timeline, now); });
+    const auto backup = reportedBackupIn(*status->snapshot, now);
+    if (backup) {
+        m_backup->setItems({backupItem(*backup, now)});
+    }
+    m_backup->setVisible(backup.has_value());
     m_ring->setData(ringOf(*status, m_actions.node()));
     const bool isCalm = m_incident->isHidden();
     m_findings->setPinned(isCalm);

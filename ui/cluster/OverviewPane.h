@@ -61,6 +61,7 @@ private:
     KeyValueList* m_details = nullptr;
     QString m_scope; ///< what the findings do not cover
     AttentionList* m_attention = nullptr;
+    AttentionList* m_backup = nullptr;
     AttentionList* m_metering = nullptr;
     TableView* m_table = nullptr;
     NodeTableModel* m_model = nullptr;

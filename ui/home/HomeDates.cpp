@@ -4,6 +4,7 @@
 #include "core/certificate/Summary.h"
 #include "core/product/UpdateBoard.h"
 #include "core/product/VersionOffers.h"
+#include "ui/cluster/OverviewFacts.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -92,6 +93,16 @@ DateMark lastBackup(const std::vector<product::Backup>* backups, TimePoint now)
             .at = newest->createdAt,
             .tone = now - newest->createdAt > product::kBackupOldAfter ? Tone::Warn : Tone::Plain,
             .toolTip = state};
+}
+
+DateMark lastBackup(const ReportedBackup& backup, TimePoint now)
+{
+    const AttentionItem item = backupItem(backup, now);
+    const QString timeless = backup.isUnknown() ? QObject::tr("unknown") : QObject::tr("never");
+    return {.text = backup.endedAt ? dayText(*backup.endedAt, now) : timeless,
+            .at = backup.endedAt,
+            .tone = item.tone,
+            .toolTip = item.text};
 }
 
 DateMark updatesMark(const UpdateSurvey& hosts, TimePoint now)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/domain/ReportedBackup.h"
 #include "core/domain/Updates.h"
 #include "core/product/Backups.h"
 #include "core/service/certificate/CertificateService.h"
@@ -23,6 +24,7 @@ struct DateMark {
                                        TimePoint now);
 /// `backups` is null if the cluster keeps no backups or has not responded yet.
 [[nodiscard]] DateMark lastBackup(const std::vector<product::Backup>* backups, TimePoint now);
+[[nodiscard]] DateMark lastBackup(const ReportedBackup& backup, TimePoint now);
 /// "new version, 2 security, reboot", dated by the oldest package index.
 [[nodiscard]] DateMark updatesMark(const UpdateSurvey& hosts, TimePoint now);
 

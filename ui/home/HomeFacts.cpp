@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/home/HomeFacts.h"
 
+#include "core/base/VisibleText.h"
+#include "core/domain/KeptNode.h"
+#include "core/procedure/WorkVersions.h"
 #include "core/quorum/Service.h"
 #include "core/service/alert/IncidentStates.h"
 #include "core/service/connection/HistoryKeeper.h"
@@ -12,6 +15,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 namespace quorate::ui {
@@ -84,7 +88,7 @@ QString votersText(const service::ClusterStatus& status)
                : QObject::tr("last: %1").arg(counted(known->ready, known->voters));
 }
 
-QString versionsOf(const ClusterSnapshot& snapshot)
+QString mainVersionsOf(const ClusterSnapshot& snapshot)
 {
     std::set<Version> versions;
     for (const NodeRecord& record : snapshot.nodes) {
@@ -117,6 +121,9 @@ QString workOf(const service::ClusterService& cluster, const service::RunService
     }
     if (const auto& change = cluster.activeChange()) {
         acts.append(change->title.translated());
+    }
+    if (acts.isEmpty() && keptNodeIn(*status->snapshot)) {
+        return QObject::tr("Unfinished upgrade");
     }
     return acts.join(QStringLiteral(", "));
 }
@@ -246,6 +253,26 @@ bool isOutagePlanned(const service::ClusterStatus& status, const service::RunSer
                   == State::AtRisk;
 }
 
+QString versionsOf(service::ClusterService& cluster)
+{
+    const SnapshotPtr snapshot = cluster.status()->snapshot;
+    const auto definition = cluster.platform().definition();
+    const Components components = definition ? definition->components : Components();
+    QStringList parts;
+    for (const Component& component : components | std::views::drop(1)) {
+        if (const QStringList versions = procedure::runningVersions(*snapshot, component.id);
+            !versions.isEmpty()) {
+            const Text name = component.title.isEmpty() ? Text(component.id) : component.title;
+            parts.append(name.translated() + u' ' + versions.join(u", "));
+        }
+    }
+    QString main = mainVersionsOf(*snapshot);
+    if (!main.isEmpty() && !parts.isEmpty() && !components.front().title.isEmpty()) {
+        main.prepend(components.front().title.translated() + u' ');
+    }
+    return visibleText(dotted(QStringList{main} + parts));
+}
+
 ClusterRow clusterRow(service::ClusterRegistry& clusters, const service::ClusterService& cluster,
                       const service::RunService& runs, TimePoint now)
 {
@@ -258,7 +285,6 @@ ClusterRow clusterRow(service::ClusterRegistry& clusters, const service::Cluster
                     ? StateMark{Glyph::Triangle, Tone::Warn, QObject::tr("Planned outage")}
                     : standing(*status);
     row.voters = votersText(*status);
-    row.versions = versionsOf(*status->snapshot);
     row.work = dotted({workOf(cluster, runs), scheduledWork(runs, status->identity.id, now)});
     row.answeredAt = statusTime(*status->snapshot);
     row.isWatched = isWatched(*status->snapshot, now);

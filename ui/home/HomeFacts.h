@@ -39,7 +39,9 @@ struct ClusterRow {
     bool isWatched = false;
     bool operator==(const ClusterRow&) const = default;
 };
-/// Fills in everything except the dates, which come from other services.
+/// "3.5.16", or with further components "Patroni 4.0.7 · PostgreSQL 17.12".
+[[nodiscard]] QString versionsOf(service::ClusterService& cluster);
+/// Fills in everything except the system, its versions and the dates.
 [[nodiscard]] ClusterRow clusterRow(service::ClusterRegistry& clusters,
                                     const service::ClusterService& cluster,
                                     const service::RunService& runs, TimePoint now);

@@ -198,7 +198,9 @@ void HomePage::refresh()
             if (m_context.updates != nullptr) {
                 row.updates = updatesMark(m_context.updates->of(id), now);
             }
-            row.backup = lastBackup(m_backups.of(id), now);
+            row.versions = versionsOf(*service);
+            const auto reported = reportedBackupIn(*service->status()->snapshot, now);
+            row.backup = reported ? lastBackup(*reported, now) : lastBackup(m_backups.of(id), now);
             nodes += static_cast<qsizetype>(service->status()->snapshot->nodes.size());
         }
     }

@@ -9,6 +9,7 @@
 #include "core/domain/Figures.h"
 #include "core/domain/HostNotes.h"
 #include "core/domain/KeptNode.h"
+#include "core/domain/ReportedBackup.h"
 #include "core/domain/Workers.h"
 #include "core/platform/feature/Licences.h"
 #include "core/quorum/NodeReason.h"
@@ -203,6 +204,9 @@ void printStatus(Session& session, const service::ClusterStatus& status,
     for (const FigureLine& line : figureLines(*status.snapshot)) {
         print(Text::layout("%1: %2").arg(line.title, line.values));
     }
+    if (const auto backup = reportedBackupIn(*status.snapshot, now)) {
+        print(backup->sentence(now));
+    }
     printWaysOut(session, status.identity.id);
 }
 
@@ -211,6 +215,9 @@ QByteArray essence(const service::ClusterStatus& status)
 {
     QJsonObject object = toJson(status, TimePoint());
     object.remove(QStringLiteral("observedAt"));
+    QJsonObject backup = object.value(u"lastBackup").toObject();
+    backup.remove(u"checkedAt");
+    object[u"lastBackup"] = backup;
     QJsonArray nodes;
     for (const QJsonValue value : object[QStringLiteral("nodes")].toArray()) {
         QJsonObject node = value.toObject();

@@ -627,6 +627,7 @@ patroni_service() {
     }
   printf '%s\n' "$facts"
   each_line "$facts" patroni_note_left_slots
+  if postgres_runs_as_primary; then postgres_poll_backup; fi
   case $facts in
     *Waiting=[0-9]*)
       sleep "$stuck_seconds"

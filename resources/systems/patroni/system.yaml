@@ -173,6 +173,9 @@ poll:
        $peers,
        kept: (if $keptVersion then {version: "PostgreSQL \($keptVersion)", since: $keptSince} else null end),
        rehearsal: (if $leads and $rehearsed and ($host.Now | tonumber) - ($rehearsed.at | tonumber) < 86400 then $rehearsed | {version, result} else null end),
+       backup: (if $writes | not then null
+                else [$sql.Backup // "" | capture("^(?<checked>[0-9]+) (ended (?<ended>[0-9]+)|(?<none>none)|unknown (?<unknown>.+))$")][0]
+                  // {unknown: "The primary has not answered yet."} | with_entries(select(.value)) | if .none then .none = true else . end end),
        # No advice may start a node that a major upgrade has stopped.
        services: (if $host.fenced and $keptVersion == null then [] else null end),
        symptoms: {"major-upgrade": ($host.fenced != null and $keptVersion == null),

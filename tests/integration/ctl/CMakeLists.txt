@@ -3,6 +3,7 @@
 quorate_library(NAME ctl_driver OWN_HEADERS SOURCES Ctl.cpp LINKS quorate::practice quorate::schema_check)
 quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 4 TIMEOUT 1200
   SOURCES
+    BackupStatusTest.cpp
     CmTest.cpp
     ConnectTest.cpp
     FaultTest.cpp

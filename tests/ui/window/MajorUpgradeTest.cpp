@@ -3,7 +3,9 @@
 
 #include "core/domain/KeptNode.h"
 #include "core/service/alert/UpdateWatch.h"
+#include "tests/fixtures/PostgresCluster.h"
 #include "tests/fixtures/UnpatchedEtcd.h"
+#include "ui/common/table/TableView.h"
 
 namespace quorate::ui {
 namespace {
@@ -80,6 +82,19 @@ protected:
         return isAsked ? upgrades.asked.back().procedure.value : QString();
     }
 
+    /// The cluster's cell on All clusters.
+    QVariant homeCell(const QString& title, int role = Qt::DisplayRole)
+    {
+        window->showHome();
+        const auto* model = find<TableView>("clusterTable")->model();
+        for (int column = 0; column < model->columnCount(); ++column) {
+            if (model->headerData(column, Qt::Horizontal).toString() == title) {
+                return model->index(0, column).data(role);
+            }
+        }
+        return {};
+    }
+
     static constexpr QLatin1String kUpgrade{"patroni-major-upgrade"};
 
 private:
@@ -122,6 +137,63 @@ TEST_F(MajorUpgradeWindow, OverviewRollsBack)
     ASSERT_TRUE(shows(u"loses every write since the upgrade"_s));
     EXPECT_EQ(plannedBy(u"Roll back…"_s), u"patroni-major-rollback");
 }
+
+TEST_F(MajorUpgradeWindow, AllClustersNamesEachComponent)
+{
+    show({{u"component:postgresql"_s, u"15.20"_s}}, u"overviewPane"_s);
+    EXPECT_EQ(homeCell(u"Version"_s).toString(), u"Patroni 3.5.16 · PostgreSQL 15.20");
+    EXPECT_EQ(homeCell(u"Work"_s).toString(), QString());
+}
+
+TEST_F(MajorUpgradeWindow, AllClustersSaysThatTheUpgradeWaits)
+{
+    show(keptFacts(), u"overviewPane"_s);
+    EXPECT_EQ(homeCell(u"Work"_s).toString(), u"Unfinished upgrade");
+}
+
+struct BackupCase {
+    const char* name;
+    std::map<QString, QString> facts;
+    QString overview;
+    QString cell;
+    Tone tone;
+};
+
+class ReportedBackupWindow : public MajorUpgradeWindow,
+                             public testing::WithParamInterface<BackupCase> {};
+
+TEST_P(ReportedBackupWindow, IsOnOverviewAndAllClusters)
+{
+    std::map<QString, QString> facts;
+    for (const auto& [name, value] : GetParam().facts) {
+        facts[u"backup:"_s + name] = value;
+    }
+    show(facts, u"overviewPane"_s);
+    EXPECT_TRUE(shows(GetParam().overview));
+    EXPECT_EQ(homeCell(u"Last backup"_s).toString(), GetParam().cell);
+    EXPECT_EQ(homeCell(u"Last backup"_s, ToneRole).toInt(), int(GetParam().tone));
+}
+
+std::vector<BackupCase> backupCases()
+{
+    const auto ago = [](int hours) {
+        return fixtures::PostgresCluster::secondsAgo(std::chrono::hours(hours));
+    };
+    const auto unknown = [](const char* name, const std::map<QString, QString>& facts) {
+        return BackupCase{name, facts, u"Last backup: unknown"_s, u"unknown"_s, Tone::Unknown};
+    };
+    return {
+        {"Recent", {{u"ended"_s, ago(48)}}, u"Last backup: 2 d"_s, u"2 days ago"_s, Tone::Plain},
+        {"Old", {{u"ended"_s, ago(216)}}, u"Last backup: 9 d"_s, u"9 days ago"_s, Tone::Warn},
+        {"None", {{u"none"_s, u"true"_s}}, u"Last backup: never"_s, u"never"_s, Tone::Warn},
+        unknown("Failed", {{u"unknown"_s, u"It has failed."_s}}),
+        unknown("Future", {{u"ended"_s, ago(-1)}}),
+        unknown("NoTime", {{u"ended"_s, u"soon"_s}}),
+        unknown("NoneLongAgo", {{u"none"_s, u"true"_s}, {u"checked"_s, ago(24)}})};
+}
+
+INSTANTIATE_TEST_SUITE_P(, ReportedBackupWindow, testing::ValuesIn(backupCases()),
+                         [](const auto& each) { return std::string(each.param.name); });
 
 } // namespace
 } // namespace quorate::ui

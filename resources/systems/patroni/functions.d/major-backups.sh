@@ -87,30 +87,6 @@ major_check_restore_command() {
   die "The new replicas would fetch the history of PostgreSQL $old with restore_command, and then not start."
 }
 
-# Prints when the last backup ended, or nothing. pgBackRest lists those of earlier major versions first.
-postgres_last_backup() {
-  if [ -z "$last_backup_command" ]; then
-    major_pgbackrest info 2>/dev/null | sed -n '/db (current)/,$s|.*timestamp start/stop: .* / ||p' | tail -n 1
-    return
-  fi
-  said=$(major_run sh -c "$last_backup_command") || die "last-backup-command has failed."
-  printf '%s\n' "$said" | tail -n 1
-}
-
-major_check_recent_backup() {
-  day_seconds=86400 skew_seconds=300
-  last=$(postgres_last_backup) || exit
-  [ -n "$last" ] || die "Quorate knows of no backup of this cluster."
-  # PostgreSQL reads more forms of a time than some versions of date.
-  case $last in
-    *[!0-9A-Za-z:+.\ -]*) false ;;
-    [0-9][0-9][0-9][0-9]-*) age=$(postgres_query "select extract(epoch from now() - '$last')::bigint" 2>/dev/null) ;;
-    *) false ;;
-  esac || die "The time of the last backup must be like 2027-01-31 22:15, but is: $last"
-  [ "$age" -ge "-$skew_seconds" ] || die "The time of the last backup is in the future: $last"
-  [ "$age" -le "$day_seconds" ] || die "The last backup is over a day old. It ended at $last."
-}
-
 # ----------------------------------------------------------------------------------------------- with the new version
 
 # FOLDER. Patroni takes its configuration from this file once its store is empty. The kept replica has the former one.
