@@ -2,6 +2,7 @@
 #include "core/domain/OnlyVoter.h"
 #include "core/procedure/Batches.h"
 #include "core/procedure/NodeTargets.h"
+#include "core/procedure/WorkVersions.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/run/Unserved.h"
 #include "core/run/detail/Batch.h"
@@ -271,6 +272,9 @@ void addNodesOut(const RunState& state, RunView& view)
 
 Text titleOfRun(const Plan& plan)
 {
+    if (const Text named = workTitle(workOf(plan)); !named.isEmpty()) {
+        return Text::layout("%1 · %2").arg(named, plan.procedureTitle);
+    }
     return plan.targetVersion.isNull() || !plan.installs() // then nothing is installed
                ? plan.procedureTitle
                : Text::layout("%1 · %2").arg((plan.purpose == procedure::Purpose::Rollback

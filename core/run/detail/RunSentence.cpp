@@ -5,6 +5,7 @@
 #include "core/domain/HostNotes.h"
 #include "core/domain/KeptNode.h"
 #include "core/procedure/NodeTargets.h"
+#include "core/procedure/WorkVersions.h"
 #include "core/procedure/plan/Notices.h"
 #include "core/run/detail/Progress.h"
 #include "core/run/detail/SafeEnd.h"
@@ -153,7 +154,10 @@ Text successText(const procedure::Plan& plan, const RunState& state, const RunVi
             .arg(plan.targetVersion.toString());
     }
     if (!isUpgraded(plan, state)) {
-        return Text::join({Text::tr("Finished"), afterRestore(plan), resultText(plan, view)}, ". ");
+        const Text versions =
+            state.live.snapshot ? workResult(workOf(plan), *state.live.snapshot) : Text();
+        return Text::join(
+            {Text::tr("Finished"), versions, afterRestore(plan), resultText(plan, view)}, ". ");
     }
     if (plan.purpose == procedure::Purpose::Rollback) {
         return Text::tr("Finished: rolled back to %1").arg(targetsText(plan));

@@ -79,6 +79,27 @@ TEST_F(WorkVersions, AreStoredWithThePlanAndInItsChangeRequest)
                     .contains(u"Upgrade PostgreSQL from version 15.20 to 17"));
 }
 
+TEST_F(WorkVersions, AreInTheTitleAndTheResultOfARun)
+{
+    const auto resultOf = [this](const procedure::Plan& plan) {
+        return succeeded(plan).sentence.english().section(u". "_s, 0, 1);
+    };
+    const procedure::Plan minor = cluster.planOf(u"update-postgresql"_s, u"15.21"_s);
+    const procedure::Plan major = cluster.planOf(u"major-upgrade"_s, u"17"_s);
+    cluster.runVersion(u"15.21"_s);
+    EXPECT_EQ(resultOf(minor), u"Finished. PostgreSQL 15.20 before, 15.21 after"_s);
+    cluster.upgrade();
+    EXPECT_EQ(resultOf(major), u"Finished. PostgreSQL 15.20 before, 17.12 after"_s);
+    EXPECT_EQ(run::shortTitle(succeeded(major).title).english(),
+              u"Upgrade PostgreSQL from version 15.20 to 17"_s);
+    const procedure::Plan finish = cluster.planOf(u"major-finish"_s);
+    const procedure::Plan rollback = cluster.planOf(u"major-rollback"_s);
+    cluster.nodes.front().facts.clear();
+    EXPECT_EQ(resultOf(finish), u"Finished. PostgreSQL 15 before, 17.12 after"_s);
+    cluster.runVersion(u"15.20"_s);
+    EXPECT_EQ(resultOf(rollback), u"Finished. PostgreSQL 17.12 before, 15.20 after"_s);
+}
+
 TEST_F(WorkVersions, AReportBeginsWithThemAndWithTheOverriddenChecks)
 {
     const procedure::Plan plan = cluster.planOf(u"major-upgrade"_s, u"17"_s);
