@@ -69,6 +69,7 @@ test_pgbackrest_is_believed_only_when_it_knows() {
   ask_afresh
   equal "$said" none
   backrest backup
+  backrest --type=diff backup
   ask_afresh
   equal "$said" "ended $(backrest --output=json info | jq '.[0].backup[-1].timestamp.stop')"
   step major_check_recent_backup

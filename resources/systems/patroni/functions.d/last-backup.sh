@@ -10,7 +10,7 @@ pgbackrest_last_backup() (
   printf '%s\n' "$info" | awk -v version="($(cat "$data/PG_VERSION")):" '
     /^ *status: (ok|error \(no valid backups)/ { is_read = 1 }
     $1 == "db" { is_current = $2 == "(current)" }
-    $1 == "wal" && $4 != version { is_current = 0 }
+    $1 == "wal" && $2 == "archive" && $4 != version { is_current = 0 }
     is_current && $1 == "timestamp" { last = $6 " " substr($7, 1, 8) "+00" }
     END { if (last) print last; else exit !is_read }'
 )
