@@ -15,7 +15,7 @@ major_with_quorate() { # series scale
   find_roles
   fill "$2"
   connect patroni >/dev/null
-  ctl "${to_17[@]}" --rehearse >/dev/null
+  ctl "${to_new[@]}" --rehearse >/dev/null
   record "$1-predicted" "$(sed -En 's/.*Expected outage: about ([0-9]+) s.*/\1000/p' "$output" | tail -n 1)"
   lab load
   upgrade ctl >major.log || fail "$(<major.log)"

@@ -10,12 +10,7 @@ has_archived() { [[ $(ask "$1" "select count(*) from pg_ls_archive_statusdir() w
 
 # Patroni reads "on" as YAML, and writes it as 'True'.
 archive_with() { # command
-  local host
-  on "$primary" "$patronictl edit-config --force --quiet -p archive_mode=on -p 'archive_command=$1'"
-  for host in "$replica" "$kept" "$primary"; do
-    await "host-$host to need a restart" on "$host" 'curl -s 127.0.0.1:8008/patroni | grep pending_restart'
-    on "$host" 'curl -fs -d {} 127.0.0.1:8008/restart'
-  done
+  configure_and_restart -p archive_mode=on -p "'archive_command=$1'"
   await "the command to be used" has_command "$primary" "$1"
 }
 
@@ -57,7 +52,7 @@ case_pgbackrest() {
   as_postgres "$primary" 'pgbackrest --stanza=pg stanza-create'
   archive_with 'pgbackrest --stanza=pg archive-push %p'
   connect patroni
-  ctl "${to_17[@]}" --rehearse
+  ctl "${to_new[@]}" --rehearse
   without_backup=()
   exits 1 upgrade ctl
   expect_output 'knows of no backup'
@@ -78,7 +73,7 @@ case_command() {
   archive_with 'cp %p /srv/archive/15/%f'
   connect patroni --setting 'last-backup-command=date -Iseconds -d "3 hours ago"'
   without_backup=()
-  ctl "${to_17[@]}" --rehearse
+  ctl "${to_new[@]}" --rehearse
   exits 1 upgrade ctl
   expect_output 'would archive into the place of 15'
   exits 1 ctl run cancel

@@ -4,44 +4,6 @@
 source "$(dirname "$0")/lib.sh"
 source "$(dirname "$0")/major-cluster.sh"
 
-readonly outage_max=30 # seconds
-
-contents() { ask "$1" "select count(*), sum(hashtext(a::text)::bigint), (select note from t100), lo_get(4711) from pgbench_accounts a"; }
-settings() { on "$(lab leader)" 'curl -fs 127.0.0.1:8008/config' | jq -cS .; }
-configure() { on "$primary" "$patronictl edit-config --force --quiet $*"; }
-
-# What no upgrade and no way back may change.
-remember() {
-  contents_before=$(contents "$primary")
-  settings_before=$(settings)
-}
-
-expect_running() { # major version, hosts
-  local host
-  for host in $2; do
-    expect_equal "the version of host-$host" "$(ask "$host" "select current_setting('server_version_num')::int / 10000")" "$1"
-    expect_equal "the data on host-$host" "$(contents "$host")" "$contents_before"
-    on "$host" '! ls /etc/systemd/system/patroni.service.d/quorate* 2>/dev/null'
-  done
-  expect_equal "standbys that stream" "$(ask "$(lab leader)" "select count(*) from pg_stat_replication where state = 'streaming'")" \
-    $(($(wc -w <<<"$2") - 1))
-}
-
-expect_whole() { # major version
-  expect_running "$1" "$hosts"
-  expect_equal "Patroni's configuration" "$(settings)" "$settings_before"
-  await_status 0 Operational
-}
-
-kept_host() { status_json | jq -r '.nodes[] | select(.kept).id | ltrimstr("host-")'; }
-is_stopped() { on "$1" '! systemctl -q is-active patroni && ! pgrep -x postgres'; }
-
-expect_kept() {
-  kept=$(kept_host)
-  is_stopped "$kept"
-  expect_running 17 "$(grep -vx "$kept" <<<"$hosts")"
-}
-
 # Patroni must be stopped, and is started again.
 move_log() { # host, data folder
   on "$1" "install -d -o postgres -g postgres /srv/pg /srv/pg/space
@@ -60,10 +22,6 @@ SQL
   await "a synchronous standby" on "$primary" "$patronictl list | grep 'Sync Standby'"
 }
 
-finish() { with_stabilisation ctl upgrade --finish --yes "$@"; }
-roll_back() { with_stabilisation ctl rollback "${outage[@]}" --yes "$@"; }
-expect_no_old_data() { on_each "$hosts" "! find /var/lib/p* /srv /etc/postgresql -name '*quorate*' -o -name 'PG_15_*' -o -path '*/15/*' | grep ."; }
-
 # ---------------------------------------------------------------------------------------------------- the usual way
 
 rehearses() {
@@ -71,11 +29,11 @@ rehearses() {
   started=$(ask "$primary" 'select pg_postmaster_start_time()')
   ctl updates --refresh
   expect_output 'PostgreSQL 17 is a new major version'
-  ctl "${to_17[@]}" --rehearse
+  ctl "${to_new[@]}" --rehearse
   expect_output 'Finished. Expected outage: about [0-9]+ s'
   expect_equal "the primary's start" "$(ask "$primary" 'select pg_postmaster_start_time()')" "$started"
   on_each "$hosts" '! pg_lsclusters -h | grep ^17'
-  exits 1 ctl "${to_17[@]}"
+  exits 1 ctl "${to_new[@]}"
   expect_output 'rehearsal expects this outage: about [0-9]+ s'
   expect_output 'no-backup'
 }
@@ -145,21 +103,15 @@ SQL
 
 # ---------------------------------------------------------------------------------------------------- the ways back
 
-# pg_upgrade does all its work on the real data, and then reports a failure.
 fails_after_linking() {
-  local program=/usr/lib/postgresql/17/bin/pg_upgrade
-  lab run "$primary" sh -es <<SCRIPT
-mv $program $program.real
-printf '%s\n' '#!/bin/sh' '$program.real "\$@" || exit' 'case "\$*" in *config_file*) exit 1 ;; esac' >$program
-chmod 755 $program
-SCRIPT
+  after_pg_upgrade 'exit 1'
   lab load
   exits 1 upgrade ctl "$@"
   expect_output 'returned the cluster to its state before the outage'
   lab verdict --outage "$outage_max"
   expect_whole 15
   expect_nothing_owed
-  on "$primary" "mv $program.real $program"
+  after_pg_upgrade true
 }
 
 # The upgraded data must start as the cleanup task says, and leave the running database alone.
@@ -207,7 +159,7 @@ case_ways_back() {
   start_old 3 pgdg
   connect patroni
   remember
-  ctl "${to_17[@]}" --rehearse
+  ctl "${to_new[@]}" --rehearse
   part fails_after_linking
   part returns_to_kept_replica
   upgrade ctl --param keep=none
@@ -222,7 +174,7 @@ case_rollback_with_links() {
   add_tablespace_and_strict_mode
   connect patroni
   remember
-  ctl "${to_17[@]}" --rehearse
+  ctl "${to_new[@]}" --rehearse
   returns_to_kept_replica --accept synchronous-writes
 }
 
@@ -230,7 +182,7 @@ case_rollback_with_links() {
 
 rehearsal_finds() { # patterns…
   local pattern
-  exits 1 ctl "${to_17[@]}" --rehearse
+  exits 1 ctl "${to_new[@]}" --rehearse
   for pattern; do expect_output "$pattern"; done
   exits 1 ctl run cancel
 }
@@ -262,22 +214,25 @@ names_what_is_lost() {
   sql "$primary" >/dev/null <<'SQL'
 select pg_create_physical_replication_slot('archiver');
 select pg_replication_origin_create('importer');
+select pg_replication_origin_advance('importer', '1/4711');
 create function pg_catalog.own() returns int return 1;
 SQL
   on "$primary" "sed -i '1i # Ansible managed' /etc/patroni/config.yml"
   exits 1 upgrade ctl
-  for check in slots-lost subscriptions-lost objects-lost managed-configuration; do
+  for check in slots-lost objects-lost managed-configuration; do
     expect_output "$check"
     accepted+=(--accept "$check")
   done
   expect_whole 15
-  upgrade ctl --param keep=none "${accepted[@]}"
+  upgrade ctl --param keep=none "${accepted[@]}" --accept subscriptions-lost # as in the manual of 0.6
+  expect_output 'No node is kept, so the run cannot return'
   expect_whole 17
   expect_no_old_data
   ctl updates
   expect_output 'All hosts are up to date'
   expect_equal "what was to be lost" "$(ask "$primary" "select (select count(*) from pg_replication_slots where slot_name = 'archiver'),
-    (select count(*) from pg_replication_origin), to_regproc('own')")" '0|0|'
+    to_regproc('own')")" '0|'
+  expect_equal "the origin" "$(ask "$primary" 'select remote_lsn from pg_replication_origin_status')" 1/4711
 }
 
 case_foreseen() {
@@ -320,7 +275,7 @@ case_two_nodes() {
   connect patroni --setting pooler=127.0.0.1:6432
   hosts=$(printf '%s\n' "$primary" "$replica")
   remember
-  ctl "${to_17[@]}" --rehearse
+  ctl "${to_new[@]}" --rehearse
   exits 1 upgrade ctl --accept synchronous-writes
   expect_output 'choose between rollback and redundancy'
   start_pooled_client
@@ -340,14 +295,15 @@ case_two_nodes() {
 # ---------------------------------------------------------------------------------------------------- interruptions
 
 readonly steps_before_no_return=(pause detach mark_kept pause_pooler stop_primary convert)
+readonly steps_of_rollback=(abandon promote rebuild)
 readonly steps_after_no_return=(start_new resume_pooler resume_patroni analyse keep rebuild restore_strict_mode)
 
 # In this copy of the definition, a step can be held once, when it has done its work but has not said so.
 connect_with_holds() {
   local definition step
   definition=$(copy_definition patroni)
-  for step in "${steps_before_no_return[@]}" "${steps_after_no_return[@]}"; do
-    sed -Ei "s/\{run: major_$step( 1| new)?([,}])/{run: major_$step\1; lab_hold $step\2/" "$definition/system.yaml"
+  for step in "${steps_before_no_return[@]}" verify_new "${steps_after_no_return[@]}" abandon promote; do
+    sed -Ei "s/\{run: major_$step( 1| new| old| rollback)?([,}])/{run: major_$step\1; lab_hold $step\2/" "$definition/system.yaml"
   done
   cat >>"$definition/functions.sh" <<'SCRIPT'
 lab_hold() {
@@ -413,7 +369,7 @@ ends_upgraded() {
 }
 
 case_killed() {
-  local step steps=("${steps_before_no_return[@]}" "${steps_after_no_return[@]}")
+  local step steps=("${steps_before_no_return[@]}" verify_new "${steps_after_no_return[@]}")
   start_with_holds plain
   hold_steps convert
   upgrade ctl_start
@@ -431,13 +387,13 @@ case_killed() {
   ends_upgraded
 }
 
-returns_after_power_cut() { # event
+returns_after_power_cut() { # event [primary afterwards]
   upgrade ctl_start --param "keep=host-$kept"
   cut_power_at "$1"
   exits 1 ctl_wait
   expect_output 'returned the cluster to its state before the outage'
   expect_whole 15
-  expect_equal "the primary" "$(lab leader)" "$primary"
+  expect_equal "the primary" "$(lab leader)" "${2:-$primary}"
 }
 
 case_power_cut_before_no_return() {
@@ -449,6 +405,8 @@ case_power_cut_before_no_return() {
     hold_steps "$step"
     part returns_after_power_cut "$step"
   done
+  hold_steps verify_new
+  part returns_after_power_cut verify_new "$kept"
   expect_no_harm
 }
 
@@ -462,6 +420,32 @@ case_power_cut_after_no_return() {
   suspend_at "$replica" pg_basebackup /var/lib/postgresql/17/main/base
   for event in keep pg_basebackup rebuild restore_strict_mode; do cut_power_at "$event"; done
   ends_upgraded
+}
+
+case_rollback_killed() {
+  local step
+  start_old 3 pgdg
+  ask "$primary" "set client_min_messages = error;
+    create subscription prices connection 'host=/nowhere' publication prices with (connect = false);
+    alter subscription prices enable"
+  connect_with_holds
+  remember
+  upgrade ctl --param "keep=host-$kept"
+  expect_equal "the subscription is enabled" "$(ask "$primary" 'select subenabled from pg_subscription')" t
+  lab load
+  hold_steps "${steps_of_rollback[@]}"
+  with_stabilisation ctl_start rollback "${outage[@]}" --accept writes-lost --yes
+  for step in "${steps_of_rollback[@]}"; do
+    kill_driver_at "$step"
+    expect_no_match "the advice for an upgrade" 'loses no write' "$output"
+    ctl_start run resume
+  done
+  ctl_wait
+  lab verdict --outage 600 || true
+  expect_no_match "two primaries" 'two primaries' lab/load.log
+  expect_whole 15
+  expect_output 'disabled these subscriptions.*: prices'
+  expect_equal "the subscription is enabled" "$(ask "$kept" 'select subenabled from pg_subscription')" f
 }
 
 run_case "$@"

@@ -3,12 +3,15 @@
 # shellcheck shell=bash disable=SC2154,SC2034 # run.sh shares the variables
 
 readonly harmless=(certificate own_files logs read_only_database many_tables tablespace linked_log roles extension
-  preloaded_library included_settings archive_with_own_place archive_by_version secret_setting large_object)
+  preloaded_library included_settings archive_with_own_place archive_by_version secret_setting large_object subscription
+  origin read_slot unlogged_table many_kinds catalogue_grants retyped_settings odd_names stopped_consumer failover_slot
+  collation_warning)
 # FEATURE:OLD-NEW
 readonly harmful=(clientcert:13-17 removed_setting:15-17 removed_column:15-18 aclitem:15-17 closed_database:17-18
-  prepared_transaction:15-18 missing_library:17-18 key_for_all:15-17 unread_slot:17-18 idle_slot:17-18 logical_slot:15-17
-  physical_slot:17-18 origin:15-18 catalogue_function:13-17 shared_archive:15-17 shared_archive:17-18
-  archive_by_variable:15-18 mounted_logs:15-17)
+  prepared_transaction:15-18 missing_library:17-18 key_for_all:15-17 unread_slot:17-18 unread_slot:15-17
+  physical_slot:17-18 catalogue_function:13-17 shared_archive:15-17 shared_archive:17-18 archive_by_variable:15-18
+  mounted_logs:15-17 hidden_views:13-17 changed_function:15-18 invalid_index:17-18 pending_setting:15-17
+  granted_removed_function:13-17 copying_subscription:17-18 pending_memory:15-18)
 
 setting() { printf '%s\n' "$@" >>"$config/postgresql.conf"; }
 
@@ -49,7 +52,9 @@ has_roles() {
     -c 'grant select on orders to readers' -c "alter role app set work_mem = '3MB'" \
     -c 'alter default privileges grant select on tables to readers' -c 'revoke execute on function pg_sleep from public'
 }
-has_extension() { sql -c 'create extension hstore' -c "create table tags as select 'a=>1'::hstore h"; }
+has_extension() {
+  sql -c 'create extension hstore' -c "create table tags as select 'a=>1'::hstore h" -c "create extension citext version '1.4'"
+}
 has_preloaded_library() { setting "shared_preload_libraries = 'pg_stat_statements, pg_prewarm'" pg_stat_statements.max=200; }
 has_included_settings() {
   as mkdir "$config/conf.d"
@@ -70,10 +75,7 @@ has_archive_with_own_place() {
   has_shared_archive
   archive_command="test -d \"$top\" && cp %p $top/archive/$new/%f || false"
 }
-has_archive_by_version() {
-  archive_with "cp %p $top/archive/\$(cat PG_VERSION)/%f"
-  archive_command=''
-}
+has_archive_by_version() { [[ -n $archive_command ]] || archive_with "cp %p $top/archive/\$(cat PG_VERSION)/%f"; }
 
 has_archive_by_variable() { archive_with "cp %p $top/archive/$old/\$PG_VERSION%f"; }
 has_mounted_logs() {
@@ -103,16 +105,127 @@ has_key_for_all() {
   has_certificate
   after_restart="chmod 644 $data/pg_server.key"
 }
-has_logical_slot() {
-  setting wal_level=logical
+needs_logical() {
+  [[ $(sql -c 'show wal_level') != logical ]] || return 0
+  setting wal_level=logical wal_retrieve_retry_interval=100
   restart
-  sql -c "select from pg_create_logical_replication_slot('cdc', 'pgoutput')"
 }
-has_idle_slot() { has_logical_slot; }
 has_unread_slot() {
-  has_logical_slot
-  sql -c 'insert into orders values (0)'
+  needs_logical
+  sql -c "select from pg_create_logical_replication_slot('cdc', 'pgoutput')" -c 'insert into orders values (0)'
+}
+# Its consumer is away, but only other databases and the catalogue have changed since.
+has_read_slot() {
+  needs_logical
+  sql -c 'create database quiet'
+  sql -d quiet -c "select from pg_create_logical_replication_slot('quiet', 'test_decoding')" -c 'create table empty ()'
+}
+# Before 17, only the running server knows how far this consumer has come.
+has_stopped_consumer() {
+  needs_logical
+  sql -c 'create database drained'
+  sql -d drained -c "select from pg_create_logical_replication_slot('drained', 'test_decoding')" -c 'create table t ()'
+  after_restart=drain
+}
+drain() {
+  local end
+  end=$(sql -d drained -c 'insert into t default values' -c 'select pg_current_wal_lsn()')
+  as "$programs/$old/bin/pg_recvlogical" -h 127.0.0.1 -d drained -S drained --start --endpos "$end" -f - >/dev/null
+}
+has_failover_slot() {
+  ((old >= 17)) || return 0
+  needs_logical
+  sql -c 'create database mirrored'
+  sql -d mirrored -c "select from pg_create_logical_replication_slot('mirrored', 'pgoutput', failover => true)"
+  [[ -d $top/peer ]] || setting "synchronized_standby_slots = 'db'"
+}
+# Every session in that database begins with a warning.
+has_collation_warning() {
+  ((old >= 15)) || return 0
+  needs_logical
+  sql -c "create database collated template template0 locale_provider icu icu_locale 'en'" -c "update pg_database set datcollversion = '1' where datname = 'collated'"
+  sql -d collated -c "select from pg_create_logical_replication_slot('collated', 'pgoutput')" 2>/dev/null
+}
+# A second server's rows go through this one and back, so it has a subscription, and a slot with a consumer.
+has_subscription() {
+  needs_logical
+  as "$programs/15/bin/initdb" -N -A trust -E UTF8 -D "$top/peer"
+  as "$programs/15/bin/pg_ctl" -s -D "$top/peer" -l "$top/peer.log" start \
+    -o "-p 5433 -k $top -c fsync=off -c wal_level=logical -c wal_retrieve_retry_interval=100"
+  peer -c 'create database source' -c 'create database target'
+  sql -c 'create database relay'
+  peer -d source -c 'create table events (n serial)' -c 'create publication events for table events'
+  sql -d relay -c 'create table events (n int)' -c 'create publication events for table events' \
+    -c "create subscription events connection 'host=127.0.0.1 port=5433 dbname=source' publication events"
+  peer -d target -c 'create table events (n int)' \
+    -c "create subscription events connection 'host=127.0.0.1 port=5432 dbname=relay' publication events"
+  await sql -d relay -c "select bool_and(srsubstate = 'r') from pg_subscription_rel"
+  await peer -d target -c "select bool_and(srsubstate = 'r') from pg_subscription_rel"
+}
+has_copying_subscription() {
+  has_subscription
+  peer -d source -c 'create table more as select 1 n' -c 'alter publication events add table more'
+  sql -d relay -c 'create table more (n int check (n > 1))' -c 'alter subscription events refresh publication'
+  await sql -d relay -c "select bool_or(srsubstate = 'd') from pg_subscription_rel"
 }
 has_physical_slot() { sql -c "select from pg_create_physical_replication_slot('receiver')"; }
-has_origin() { sql -c "select from pg_replication_origin_create('importer')"; }
+has_origin() {
+  sql -c "select from pg_replication_origin_create('importer')" -c "select from pg_replication_origin_advance('importer', '1/4711')"
+}
 has_catalogue_function() { sql -c "create function pg_catalog.own() returns int as 'select 1' language sql"; }
+has_hidden_views() { sql -c 'revoke select on information_schema.tables from public'; }
+has_changed_function() { sql -c 'alter function textlike leakproof'; }
+has_invalid_index() { exits_with_error sql -c 'create unique index concurrently twice on orders ((n % 2))' 2>/dev/null; }
+exits_with_error() { ! "$@"; }
+has_pending_setting() { after_restart='setting max_files_per_process=500'; }
+has_pending_memory() { after_restart='setting shared_buffers=24MB'; }
+has_granted_removed_function() { sql -c 'create role backup' -c 'grant execute on function pg_stop_backup() to backup'; }
+has_unlogged_table() { sql -c 'create unlogged table scratch as select 1 n'; }
+has_catalogue_grants() {
+  sql -c 'create role monitor' -c 'grant pg_monitor to monitor' -c 'grant execute on function pg_ls_dir(text) to monitor' \
+    -c 'grant execute on function pg_stat_file(text) to monitor' -c 'revoke execute on function pg_stat_file(text) from monitor' \
+    -c 'revoke create on schema public from public' -c 'revoke connect on database postgres from public' \
+    -c 'grant select (rolname) on pg_authid to monitor' -c "alter database postgres set search_path = public, 'a b'"
+}
+has_retyped_settings() { setting wal_compression=on log_connections=on ssl_ecdh_curve=secp384r1 tcp_keepalives_idle=900; }
+has_odd_names() {
+  sql <<'SQL'
+create role "it's ""odd"" $(id)";
+create database "dbname=template1 'é' :x" owner "it's ""odd"" $(id)";
+create table "a\b
+c %s" ();
+SQL
+}
+has_many_kinds() {
+  sql <<'SQL'
+create schema kinds;
+set search_path = kinds;
+create type mood as enum ('good');
+create type pair as (a int, b mood);
+create type span as range (subtype = float8);
+create domain positive as int not null check (value > 0);
+create table parent (n int primary key, m positive default 1, o int generated always as identity) partition by range (n);
+create table child partition of parent default;
+create table refers (n int references parent) partition by hash (n);
+create table refers_0 partition of refers for values with (modulus 1, remainder 0);
+create statistics both_columns on n, m from parent;
+create policy own on parent using (n > 0);
+create function stamp() returns trigger language plpgsql as 'begin return new; end';
+create trigger stamp after insert on parent for each row execute function stamp();
+create procedure nothing(inout a int) language sql as 'select 1';
+create aggregate total(int) (sfunc = int4pl, stype = int);
+create operator === (function = int4eq, leftarg = int, rightarg = int);
+create operator class own for type int using hash as operator 1 ===, function 1 hashint4(int);
+create cast (mood as pair) with inout;
+create materialized view counted as select count(*) from parent;
+create rule never as on delete to child do instead nothing;
+create collation plain from "C";
+create text search configuration own (copy = english);
+create foreign data wrapper nowhere;
+create server far foreign data wrapper nowhere;
+create user mapping for public server far;
+create foreign table away (n int) server far;
+grant usage on type mood to pg_monitor;
+grant all on parent to pg_monitor;
+SQL
+}

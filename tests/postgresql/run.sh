@@ -7,8 +7,6 @@ set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
 readonly here programs=/var/cache/quorate-postgresql top=/run/case
 readonly resources=${QUORATE_RESOURCES:-$here/../../resources}
-# The rehearsal refuses these, although the upgrade may succeed.
-declare -rA exceptions=([idle_slot]='any write before the stop would make pg_upgrade fail')
 
 if [[ -z ${has_own_namespaces-} ]]; then
   if ((EUID != 0)) || ! command -v micromamba >/dev/null || ! id postgres >/dev/null; then
@@ -32,6 +30,26 @@ as() { setpriv --reuid postgres --regid postgres --init-groups env HOME="$top" "
 sql() { as "$programs/$new/bin/psql" -XAtq -v ON_ERROR_STOP=1 -h 127.0.0.1 "$@"; }
 stop() { as "$programs/$old/bin/pg_ctl" -s -D "$data" stop; }
 restart() { stop && start; }
+
+peer() { sql -p 5433 "$@"; }
+
+await() { # command that prints t or f…
+  for _ in {1..300}; do
+    [[ $("$@") != t ]] || return 0
+    sleep 0.1
+  done
+  return 1
+}
+
+write_events() { yes 'insert into events default values; select from pg_sleep(0.02);' | peer -d source || true; }
+
+# Fails unless each row has arrived once, also those that were written around the stop.
+replicates() {
+  local rows='count(*) || chr(32) || sum(n)' written
+  peer -c "select from pg_stat_activity, pg_terminate_backend(pid, 5000) where query ~ '^(insert|select from pg_sleep)'"
+  written=$(peer -d source -c "select $rows from events")
+  await peer -d target -c "select $rows = '$written' from events"
+}
 
 # Like Patroni, this takes archive_command from the saved dynamic configuration.
 start() {
@@ -75,12 +93,15 @@ patroni_status() { echo 4.0.7; }
 postgres_is_up() { true; }
 major_request() { echo 400; }
 major_clear_store() { true; }
+major_is_paused() { true; }
+major_fence() { true; }
+major_start_patroni() { true; }
 major_verify() { true; }
 STAND_INS
 
 step() { # script
   env QUORATE_DIR="$top/quorate" config_file="$top/patroni.yml" version="$new" archive_command="$archive_command" \
-    sh -ec ". /run/library; $1" 2>&1
+    accepted_checks="${accepted-}" sh -ec ". /run/library; $1" 2>&1
 }
 
 rehearse() {
@@ -90,11 +111,19 @@ rehearse() {
 
 upgrade() {
   step 'major_read; major_describe_cluster; major_make_folder "$work"; major_create_cluster "$staged" "$new_bin"' || return
-  stop
+  if [[ -d $top/peer ]]; then
+    write_events >/dev/null 2>&1 &
+    await peer -d target -c 'select count(*) > 10 from events'
+  fi
+  step major_stop_primary || return
   archive_of_old >/run/archive
-  step 'major_read; major_mark stopping; major_convert; major_move_log' || return
+  step major_convert && step major_verify_new || return
   locate "$new"
   start 2>&1 || return
+  [[ ! -d $top/peer ]] || replicates || {
+    echo "The subscriber has other rows: $(grep -E 'ERROR|FATAL' "$top/log" | tail -n 1)"
+    return 1
+  }
   step 'major_analyse 1' && step 'major_analyse' && step major_delete_old || return
   sql -c "select from pg_create_restore_point('after'), pg_switch_wal()"
   step 'patroni_read; postgres_check_archiver' && ! grep -rs failed "$top/quorate/cleanup"
@@ -110,15 +139,20 @@ own_files() { # folder
 
 describe() {
   # Privileges and hashes of passwords are in the dump. Each version words some statements in its own way.
-  as "$programs/$new/bin/pg_dumpall" -h 127.0.0.1 --exclude-database=closed 2>&1 |
-    grep -vE '^(--|\\(un)?restrict|$)|SCHEMA public' | sed -E 's/ (WITH INHERIT TRUE|GRANTED BY postgres)//g' | sort
+  as "$programs/$new/bin/pg_dumpall" -h 127.0.0.1 --exclude-database={closed,relay,collated} 2>&1 |
+    grep -vE '^(--|\\(un)?restrict|$)|SCHEMA public|multirange_type_name' |
+    sed -E 's/ (WITH INHERIT TRUE|GRANTED BY postgres)|,$//g' | sort
   sql <<'SQL' | sed -E "s#/($old|$new)/#/VERSION/#g"
-select name, setting from pg_settings where source = 'configuration file' and name !~ '^(archive_command|external_pid)' order by 1;
+select name, setting from pg_settings where (source = 'configuration file' or name = 'max_files_per_process')
+  and name !~ '^(archive_command|external_pid|wal_compression|ssl_ecdh_curve|ssl_groups)' order by 1;
 select current_setting('data_checksums');
-select slot_name from pg_replication_slots order by 1;
-select roname from pg_replication_origin;
+select slot_name, plugin, database from pg_replication_slots where not temporary order by 1;
+select external_id, remote_lsn from pg_replication_origin_status where external_id !~ '^pg_';
 select gid from pg_prepared_xacts;
 select proname from pg_proc where oid >= 16384 and pronamespace = 'pg_catalog'::regnamespace;
+select has_table_privilege('public', 'information_schema.tables', 'select'), proleakproof from pg_proc where proname = 'textlike';
+select indexrelid::regclass from pg_index where not indisvalid;
+select extname, extversion from pg_extension order by 1;
 SQL
   own_files "$data"
   own_files "$config"
@@ -140,26 +174,28 @@ harm() {
 leaks() { setpriv --reuid nobody --regid nogroup --clear-groups grep -rls swordfish "$top/quorate" || true; }
 
 try() { # OLD-NEW layout checksums features…
-  local feature said harmed leaked verdict=passes
+  local feature said harmed leaked accepted verdict=passes expected=passes
+  # Otherwise, a fault in the functions that both use would pass as an agreement.
+  [[ " ${harmless[*]} " == *" $4 "* ]] || expected=refuses
   old=${1%-*} new=${1#*-} layout=$2 checksums=${3#none} archive_command='' after_restart=''
   create
-  for feature in "${@:4}"; do "has_$feature" >/dev/null; done
+  for feature in "${@:4}"; do PGOPTIONS=--client-min-messages=error "has_$feature" >/dev/null; done
   restart
   $after_restart
   said=$(rehearse) && [[ $said != *'have to accept'* ]] || verdict=refuses
   leaked=$(leaks)
-  harmed=$(harm)$leaked
+  accepted=''
+  [[ $verdict == passes ]] || accepted=slots-lost
+  harmed=$(harm)
   pkill -QUIT -x postgres || true
   while pgrep -x postgres >/dev/null; do sleep 0.05; done
-  if [[ $verdict == passes && -z $harmed || $verdict == refuses && -n $harmed$(exception_for "$4") ]]; then
-    echo "ok    $*: the rehearsal $verdict"
+  if [[ -z $leaked && $verdict == "$expected" ]] && [[ $verdict == passes && -z $harmed || $verdict == refuses && -n $harmed ]]; then
+    printf '%s\n' "ok    $*: the rehearsal $verdict" ${harmed:+"      $(grep -E 'accept|fail|not ' <<<"$said" | tail -n 1 | cut -c 1-300)"}
     return
   fi
-  printf '%s\n' "WRONG $*: the rehearsal $verdict" "$(tail -n 3 <<<"$said")" "${harmed:-The upgrade has lost nothing.}"
+  printf '%s\n' "WRONG $*: the rehearsal $verdict" "$(tail -n 3 <<<"$said")" "${harmed:-The upgrade has lost nothing.}" "$leaked"
   wrong=$((wrong + 1))
 }
-
-exception_for() { echo "${exceptions[$1]-}"; }
 
 cases() {
   local pair layout checksums feature chosen
@@ -174,6 +210,8 @@ cases() {
     done
   done
   echo "15-18 debian none ${harmless[*]}"
+  echo "13-17 pgdg checksums ${harmless[*]}"
+  echo "17-18 pgdg none ${harmless[*]}"
   for feature in "${harmful[@]}"; do
     ((RANDOM % 2 == 0)) && layout=pgdg || layout=debian
     echo "${feature#*:} $layout checksums ${feature%:*}"

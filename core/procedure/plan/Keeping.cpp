@@ -2,6 +2,7 @@
 #include "core/procedure/plan/Keeping.h"
 
 #include "core/domain/KeptNode.h"
+#include "core/procedure/plan/Methods.h"
 #include "core/procedure/plan/PlannerJudge.h"
 #include "core/procedure/plan/Revisions.h"
 
@@ -100,6 +101,15 @@ Result<PlanOptions> withClusterParameters(const Procedure& procedure,
         options.parameters[procedure.resultFrom] = *result;
     }
     return options;
+}
+
+Text undoOf(const Procedure& procedure, const PlanOptions& options)
+{
+    if (!procedure.keptFrom.isEmpty() && givenValue(options, procedure.keptFrom) == kNoNode) {
+        return Text::tr("No node is kept, so the run cannot return to the former version once the "
+                        "new one has been started. Only a backup leads back then.");
+    }
+    return withParameters(procedure.undo, procedure, options.parameters);
 }
 
 void leaveKeptNodeOut(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot)

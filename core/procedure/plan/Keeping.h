@@ -10,6 +10,8 @@ namespace quorate::procedure::detail {
 [[nodiscard]] Result<PlanOptions> withClusterParameters(const Procedure& procedure,
                                                         const ClusterSnapshot& snapshot,
                                                         PlanOptions options);
+/// The procedure's text, unless that counts on a kept node and the operator keeps none.
+[[nodiscard]] Text undoOf(const Procedure& procedure, const PlanOptions& options);
 /// Takes a kept node out of the plan's order, unless the procedure ends its keeping.
 void leaveKeptNodeOut(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot);
 /// Error "node-kept" if such a plan has a step on the kept node all the same.

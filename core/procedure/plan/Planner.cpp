@@ -191,7 +191,7 @@ void copyHead(Plan& plan, const Procedure& procedure, const ClusterSnapshot& sna
     plan.parameters = options.parameters;
     plan.cutsUsersOff = procedure.cutsUsersOff;
     plan.userImpact = withParameters(procedure.userImpact, procedure, options.parameters);
-    plan.undo = withParameters(procedure.undo, procedure, options.parameters);
+    plan.undo = detail::undoOf(procedure, options);
     plan.checks = procedure.checks;
     plan.obligations = procedure.obligations;
     plan.plannedAt = snapshot.takenAt;

@@ -491,6 +491,11 @@ postgres_exec() {
 
 # Sets the server's $host, $number and $socket, and exports the login with which Patroni signs in there.
 postgres_sign_in() {
+  if [ -n "${closed_socket-}" ]; then # see major_start_closed
+    host=$closed_socket number=$trial_port
+    postgres_sign_in_as superuser
+    return
+  fi
   [ -e "$data/postmaster.pid" ] || [ ! -x "$data" ] || die "PostgreSQL is not running."
   {
     read -r _
@@ -510,15 +515,28 @@ postgres_sign_in() {
 postgres_query() (postgres_exec_query "$@")
 
 # The same in place of the calling shell.
-postgres_exec_query() {
-  connect_seconds=4 query_seconds=${2:-2}
+postgres_exec_query() { postgres_exec_psql "${2:-2}" "${3-}" -c "$1"; }
+
+# SECONDS DATABASE OPTION… The database may be empty.
+postgres_exec_psql() {
+  connect_seconds=4
   postgres_sign_in
   export PGCONNECT_TIMEOUT="$connect_seconds" PGAPPNAME=quorate \
-    PGOPTIONS="-c statement_timeout=${query_seconds}s -c search_path=pg_catalog ${session_options-}" LC_ALL=C
+    PGOPTIONS="-c statement_timeout=${1}s -c search_path=pg_catalog ${session_options-}" LC_ALL=C
   patroni_lookup postgresql.database || option=postgres
-  export PGDATABASE="${3:-$option}"
-  postgres_exec psql -XwAtq -h "$host" -p "$number" -c "$1"
+  export PGDATABASE="${2:-$option}"
+  shift 2
+  postgres_exec psql -XwAtq -h "$host" -p "$number" "$@"
 }
+
+# FUNCTION. Calls it with the name of each database that admits connections, until it fails.
+postgres_each_database() (
+  databases=$(postgres_rows 'select datname::text from pg_database where datallowconn and datconnlimit <> -2' \
+    2>/dev/null) || fail_unknown "PostgreSQL does not list its databases."
+  printf '%s\n' "$databases" | while IFS= read -r database; do
+    "$1" "$database" </dev/null || exit
+  done
+)
 
 # QUERY. Prints its rows, which have one column. No answer is never taken for no rows.
 postgres_rows() {

@@ -35,6 +35,9 @@ steps:
               - {do: run, action: major-promote, point-of-no-return: true, title: Promote the kept replica, expected: 10 s, limit: 30 min}
               - {do: run, action: major-upgrade-stanza, title: Upgrade the stanza of pgBackRest if it is used, expected: 1 s, limit: 10 min}
         - on-nodes:
+            steps:
+              - {do: run, action: major-resume-pooler, title: Resume PgBouncer if it is there, expected: 1 s, limit: 2 min}
+        - on-nodes:
             except: $keep
             steps:
               - {do: run, action: major-rebuild-old, closes: fenced, title: Move the upgraded data aside and copy the primary, expected: 30 s, limit: 24 h}

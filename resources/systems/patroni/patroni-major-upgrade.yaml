@@ -9,7 +9,7 @@ users:
   cut-off: true
   impact: "PostgreSQL is stopped while pg_upgrade runs. The rehearsal expects this outage: {expected-outage}."
 undo: >-
-  Until the new version is started, a failure or a cancel brings the old one back by itself, and no write is lost. After that, you can
+  Until a client can reach the new version, a failure or a cancel brings the old one back, and no write is lost. After that, you can
   roll back onto the kept replica ({keep}) until you finish the upgrade, and lose the writes since.
 rehearsal: {procedure: patroni-major-rehearsal, result: $expected-outage}
 keeps: {node: $keep, finish: patroni-major-finish}
@@ -27,6 +27,8 @@ values:
   - {id: release, title: Release of the new version, format: '[0-9][0-9a-z.]*'}
   - {id: forecast, title: Expected outage}
   - {id: kept-address, title: Address of the kept replica, format: '\S+:[0-9]+'}
+  - {id: can-return, title: The kept replica has everything, format: yes|no}
+  - {id: takes-over, title: The kept replica takes over, format: yes|no}
 obligations:
   - {id: paused, title: "Patroni is paused, so it cannot fail over"}
   - {id: fenced, title: "The unit's drop-in quorate-major-upgrade.conf may keep Patroni from starting"}
@@ -79,9 +81,24 @@ steps:
         - on-nodes:
             nodes: leader
             steps:
-              - {do: run, action: major-stop-primary, opens: fenced, title: Stop the primary, expected: 2 s, limit: 10 min}
+              - do: run
+                action: major-stop-primary
+                opens: fenced
+                title: Stop the primary
+                capture: can-return
+                pattern: 'has everything: (yes|no)$'
+                expected: 3 s
+                limit: 60 min
               - {do: run, action: major-convert, phase: Upgrade, title: Run pg_upgrade, expected: 10 s, limit: 12 h}
-              - {do: run, action: major-start-new, point-of-no-return: true, closes: fenced, title: Start the new version, expected: 3 s, limit: 15 min}
+              - do: run
+                action: major-verify-new
+                only-with: keep
+                only-if: can-return
+                title: Start the new version closed to clients and verify it
+                expected: 2 s
+                limit: 60 min
+                retry: {attempts-max: 1}
+              - {do: run, action: major-start-new, point-of-no-return: true, closes: fenced, title: Open the new version to clients, expected: 2 s, limit: 60 min}
         - on-nodes:
             steps:
               - {do: run, action: major-resume-pooler, closes: pooler, title: Resume PgBouncer if it is there, expected: 1 s, limit: 2 min}
@@ -109,7 +126,20 @@ steps:
         - on-nodes:
             nodes: leader
             steps:
-              - {do: run, action: major-undo-primary, phase: Undo, when: undoing, closes: fenced, title: Start the old version again, limit: 15 min}
+              - do: run
+                action: major-undo-primary
+                phase: Undo
+                when: undoing
+                closes: fenced
+                title: Start the old version again if its data is intact
+                capture: takes-over
+                pattern: 'takes over: (yes|no)$'
+                limit: 15 min
+        - on-nodes:
+            nodes: $keep
+            optional: true
+            steps:
+              - {do: run, action: major-take-over, when: undoing, closes: fenced, title: Otherwise promote the kept replica, limit: 60 min}
         - on-nodes:
             nodes: followers
             steps:
@@ -121,6 +151,12 @@ steps:
             nodes: leader
             steps:
               - {do: run, action: major-undo-pause, when: undoing, closes: paused, title: Resume Patroni, limit: 2 min}
+              - {do: run, action: major-replace-primary, when: undoing, closes: fenced, title: Copy the kept replica if it has taken over, limit: 24 h}
+        - on-nodes:
+            nodes: $keep
+            optional: true
+            steps:
+              - {do: run, action: major-restore-strict-mode, when: undoing, closes: fenced, title: Restore strict synchronous mode if it was on, limit: 2 min}
         - {do: wait-all-ready, phase: Verify, title: Wait until the cluster is healthy, expected: 15 s, limit: 15 min}
   - on-nodes:
       steps:

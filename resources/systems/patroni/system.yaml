@@ -479,13 +479,7 @@ preflight:
   slots-lost:
     title: No replication slot or client loses its position
     run: major_begin_check primary; major_check_slots
-    cure: Let logical consumers catch up and stop the writers first. Standby clusters need a new copy afterwards.
-    before: [major-pause]
-    severity: warning
-  subscriptions-lost:
-    title: No subscription loses its position
-    run: major_begin_check primary; major_check_subscriptions
-    cure: Stop the writes at the publisher first, and enable and refresh the subscriptions afterwards.
+    cure: Start the consumers of logical slots, or drop the slots. Standby clusters need a new copy afterwards.
     before: [major-pause]
     severity: warning
   commit-times-lost:
@@ -495,9 +489,15 @@ preflight:
     before: [major-pause]
     severity: warning
   objects-lost:
-    title: Nothing was added to PostgreSQL's own schemas
-    run: major_begin_check primary; major_check_catalogue
-    cure: Move them into another schema, or create them again afterwards.
+    title: The rehearsal has kept all roles, privileges and objects
+    run: major_begin_check primary; major_check_objects
+    cure: Move them out of PostgreSQL's own schemas and rehearse again, or restore them afterwards.
+    before: [major-pause]
+    severity: warning
+  settings-changed:
+    title: The rehearsal has kept the settings that are in use
+    run: major_begin_check primary; major_check_changed_settings
+    cure: Apply or undo the pending changes, and rehearse again.
     before: [major-pause]
     severity: warning
   synchronous-writes:
@@ -548,9 +548,9 @@ preflight:
     before: [major-rebuild-kept]
   new-backup:
     title: A backup of the new version is known
-    run: major_begin_check_of_kept; major_check_backup_known
-    cure: Take one first, unless you have done so with another tool than pgBackRest.
-    before: [major-rebuild-kept]
+    run: major_begin_check primary; major_check_backup_known
+    cure: Take one first. For another tool than pgBackRest, set last-backup-command.
+    before: [major-delete-old]
     severity: info
   kept-data:
     title: The kept replica still has its data
@@ -783,6 +783,7 @@ actions:
   major-pause-pooler: {run: major_pause_pooler, takes-node-away: false, repeatable: true, parallel: true}
   major-stop-primary: {run: major_stop_primary}
   major-convert: {run: major_convert, takes-node-away: false}
+  major-verify-new: {run: major_verify_new, takes-node-away: false, repeatable: true}
   major-start-new: {run: major_start_new, takes-node-away: false, repeatable: true}
   major-resume-pooler: {run: major_resume_pooler, takes-node-away: false, repeatable: true, parallel: true}
   major-keep: {run: major_keep, takes-node-away: false, repeatable: true}
@@ -795,10 +796,12 @@ actions:
   major-restore-strict-mode: {run: major_restore_strict_mode, takes-node-away: false, repeatable: true, parallel: true}
   major-verify: {check: 'major_locate_state; major_is_marked kept || major_verify "$version"', check-timeout: 30 s}
   major-undo-primary: {run: major_undo_primary, takes-node-away: false, repeatable: true}
+  major-take-over: {run: major_take_over, takes-node-away: false, repeatable: true}
+  major-replace-primary: {run: major_replace_former_primary, takes-node-away: false, repeatable: true}
   major-rejoin: {run: major_rejoin, takes-node-away: false, repeatable: true, parallel: true}
   major-undo-pause: {run: major_undo_pause, takes-node-away: false, repeatable: true}
   major-rebuild-kept: {run: major_rebuild new finish, check: patroni_check_streaming, check-timeout: 30 min, takes-node-away: false, repeatable: true}
-  major-promote: {run: major_promote, takes-node-away: false, repeatable: true}
+  major-promote: {run: major_promote rollback, takes-node-away: false, repeatable: true}
   major-delete-old: {run: major_delete_old, takes-node-away: false, repeatable: true, parallel: true}
   major-abandon: {run: major_abandon, repeatable: true, parallel: true}
   major-rebuild-old: {run: major_rebuild old, check: patroni_check_streaming, check-timeout: 30 min, takes-node-away: false, repeatable: true, parallel: true}

@@ -59,6 +59,18 @@ TEST(Keeping, TheOperatorDecidesAboutTheOnlyReplica)
     EXPECT_EQ(keptBy(pair, u"none"_s), u"none"_s);
 }
 
+TEST(Keeping, APlanWithoutAKeptNodeSaysThatItCannotReturn)
+{
+    const auto undoWith = [](const QString& chosen) {
+        return makePlan(test::undoableProcedure().value(), rehearsedFor(u"15"_s), {},
+                        {.parameters = {{u"keep"_s, chosen}, {u"version"_s, u"15"_s}}})
+            .value()
+            .undo.english();
+    };
+    EXPECT_TRUE(undoWith(u"none"_s).contains(u"cannot return"));
+    EXPECT_FALSE(undoWith(u"node-2"_s).contains(u"cannot return"));
+}
+
 TEST(Keeping, OnlyAReplicaCanBeKept)
 {
     for (const QString& other : {u"node-1"_s, u"node-9"_s}) {

@@ -1,18 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The extensions after an update of PostgreSQL, and the tasks that such work leaves to the operator.
+# The extensions after an update of PostgreSQL.
 # shellcheck shell=sh disable=SC2154 # settings are variables
 
-# NAME SENTENCE. Quorate cannot tell when the task is done, so it ends with the removal of a file.
-postgres_leave_task() (
-  reminder=$QUORATE_DIR/due-$unit/$1
-  sentence=$(printf '%s\n' "$2" | paste -sd ' ')
-  mkdir -p "${reminder%/*}"
-  touch "$reminder"
-  cleanup_task "$reminder" "${sentence%.}. Then remove the reminder $reminder."
-  echo "$sentence"
-)
-
-# DATABASE true|false. Lists or updates its outdated extensions, and prints what is left to do on standard error.
+# DATABASE. Lists its outdated extensions, or updates them if $updates is true. What is left goes to standard error.
 # Each update has a session of its own, which TimescaleDB demands, and so one failure does not undo the others.
 postgres_extensions_in() (
   update_seconds=300
@@ -23,10 +13,10 @@ postgres_extensions_in() (
     printf '%s\n' "The extensions in $1 were not checked: $outdated" >&2
     exit 0
   }
-  [ -z "$outdated" ] || printf '%s\n' "$outdated" | while IFS='|' read -r has_path versions name; do
+  printf '%s\n' "$outdated" | sed -n '/^[tf]|/p' | while IFS='|' read -r has_path versions name; do
     if [ "$has_path" = f ]; then
       printf '%s\n' "$name in $1 has no update from $versions. See its manual." >&2
-    elif [ "$2" != true ]; then
+    elif [ "$updates" != true ]; then
       printf '%s\n' "Can be updated in $1: $name $versions"
     elif said=$(postgres_query "alter extension $name update" "$update_seconds" "$1" 2>&1); then
       printf '%s\n' "Updated in $1: $name $versions"
@@ -38,13 +28,10 @@ postgres_extensions_in() (
 
 # true|false. Whether to update them. A failure becomes a cleanup task.
 postgres_extensions() (
-  databases=$(postgres_query 'select datname from pg_database where datallowconn and not pg_is_in_recovery()') || exit
-  [ -n "$databases" ] || exit 0
-  {
-    left=$(printf '%s\n' "$databases" | while IFS= read -r database; do
-      postgres_extensions_in "$database" "$1" 2>&1 >&3
-    done)
-  } 3>&1
-  rm -f "$QUORATE_DIR/due-$unit/extensions"
+  updates=$1
+  is_standby=$(postgres_query 'select pg_is_in_recovery()') || exit
+  [ "$is_standby" = f ] || exit 0
+  { left=$(postgres_each_database postgres_extensions_in 2>&1 >&3) || true; } 3>&1
+  postgres_drop_task extensions
   [ -z "$left" ] || postgres_leave_task extensions "$left"
 )

@@ -9,10 +9,10 @@ postgres_archiver() {
     current_setting('archive_command')) where current_setting('archive_mode') <> 'off'"
 }
 
-# Prints the options with which archive_command finds its stanza, a line each. Fails with 3 unless it runs pgBackRest,
-# and nothing else.
+# [ARCHIVER]. Prints the options with which archive_command finds its stanza, a line each. Fails with 3 unless it runs
+# pgBackRest, and nothing else.
 major_pgbackrest_options() (
-  command=$(postgres_archiver) || exit
+  command=${1-$(postgres_archiver)} || exit
   case $command in
     *[\;\&\|]*) exit 3 ;;
     *pgbackrest\ *--stanza*) ;;
@@ -31,14 +31,15 @@ major_pgbackrest() (
 
 # ------------------------------------------------------------------------------------------------ before the outage
 
-# Prints why the new version cannot archive as the old one does, if there is a reason.
-major_archive_conflict() {
+# Sets $archiver, and $conflict to why the new version cannot archive as the old one does, if there is a reason.
+major_read_archive_conflict() {
+  conflict=''
   archiver=$(postgres_archiver) || return
   case $archiver in
     '' | : | true | */bin/true | 'cd .' | 'exit 0' | *'cat PG_VERSION'*) return ;;
   esac
-  major_pgbackrest_options >/dev/null ||
-    echo "PostgreSQL $new would archive into the place of $old, and spoil its backups."
+  major_pgbackrest_options "$archiver" >/dev/null ||
+    conflict="PostgreSQL $new would archive into the place of $old, and spoil its backups."
 }
 
 # FOLDER, a stopped cluster of the new version. A repository in $work shows whether this pgBackRest can read it.
@@ -51,9 +52,8 @@ major_try_pgbackrest() (
 )
 
 major_check_archive() {
-  conflict=$(major_archive_conflict) || exit
+  major_read_archive_conflict || exit
   [ -n "$conflict$archive_command" ] || return 0
-  archiver=$(postgres_archiver) || exit
   case $archiver in
     'library '*) die "$conflict Quorate cannot change the place of an archive_library, so use archive_command." ;;
   esac
@@ -72,7 +72,7 @@ major_review_archive() {
     major_must_pass major_check_archive
     return
   fi
-  conflict=$(major_archive_conflict) || return
+  major_read_archive_conflict || return
   [ -z "$conflict" ] || echo "$conflict The upgrade needs the parameter archive-command, with another place."
 }
 
@@ -96,24 +96,13 @@ major_set_archive_command() (
   sed -E -i 's|("archive_command": ")([^"\\]\|\\.)*"|\1'"$json"'"|' "$1/patroni.dynamic.json"
 )
 
-# new|old
-major_point_pgbackrest_at() (
-  named=$(cat "$state/pgbackrest-file" 2>/dev/null) || named=''
-  set +f
-  for file in "$named" /etc/pgbackrest.conf /etc/pgbackrest/pgbackrest.conf /etc/pgbackrest/conf.d/*.conf; do
-    [ ! -f "$file" ] || sed -E "$(major_path_edits "$1")" "$file" | cmp -s - "$file" || {
-      sed -E -i --follow-symlinks "$(major_path_edits "$1")" "$file" && sync -f "$file"
-    } || exit
-  done
-)
-
-# A failure must not delay the replicas. major_verify_archive stops the run after them.
+# A failure must not delay the replicas. The step major-verify-archive stops the run after them.
 major_upgrade_stanza() (
   major_read
   status=0
   said=$(major_pgbackrest stanza-upgrade 2>&1) || status=$?
   [ "$status" != 3 ] || exit 0
-  rm -f "$due/stanza"
+  postgres_drop_task stanza
   if [ "$status" != 0 ]; then
     postgres_leave_task stanza "Run pgbackrest stanza-upgrade, which has failed: $(printf '%s\n' "$said" | tail -n 2)"
   elif grep -rqsE '^repo[0-9]*-host *=' /etc/pgbackrest.conf /etc/pgbackrest; then

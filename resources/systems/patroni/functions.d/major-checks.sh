@@ -25,13 +25,16 @@ major_begin_check() {
 
 # QUERY. Prints its rows from every database, each followed by the name of that.
 major_rows_everywhere() (
-  query_seconds=20
-  databases=$(postgres_rows 'select datname::text from pg_database where datallowconn and datconnlimit <> -2') || exit
-  printf '%s\n' "$databases" | while IFS= read -r database; do
-    postgres_query "select found || ' in ' || current_database() from ($1) query (found)" "$query_seconds" \
-      "$database" || fail_unknown "The database $database cannot be asked."
-  done
+  query=$1
+  postgres_each_database major_rows_in
 )
+
+# DATABASE
+major_rows_in() {
+  query_seconds=20
+  postgres_query "select found || ' in ' || current_database() from ($query) query (found)" "$query_seconds" "$1" ||
+    fail_unknown "The database $1 cannot be asked."
+}
 
 # LINES SENTENCE… Fails if there are lines. The sentence ends with the first few of them.
 major_object_to() {
@@ -79,7 +82,7 @@ major_check_patroni_file() {
 # template1 counts too, and a replica needs the same files as the primary.
 major_check_libraries() {
   libraries=$(major_rows_everywhere "select distinct probin from pg_proc where probin is not null and oid >= 16384
-    union select distinct plugin::text from pg_replication_slots where plugin is not null and $old >= 17
+    union select distinct plugin::text from pg_replication_slots where plugin is not null and not temporary
     union select trim(library, ' \"') from pg_settings, unnest(string_to_array(setting, ',')) library
       where name like '%\\_preload\\_libraries'") || exit
   extensions=$(major_rows_everywhere 'select extname::text from pg_extension') || exit
@@ -104,15 +107,19 @@ major_check_libraries() {
   major_object_to "$missing" "PostgreSQL $new lacks these on this host"
 }
 
-# The server's package may lack pg_config, so the folders are found from the programs'.
 major_locate_new_files() {
-  old_home=$(realpath "$old_bin/..")
-  new_home=$(realpath "$new_bin/..")
-  new_libraries=$new_home/lib
-  [ -d "$new_libraries" ] || new_libraries=$new_home/lib64
-  old_shared=$old_home/share new_shared=$new_home/share
+  major_locate_files "$old_bin" "$old"
+  old_libraries=$new_libraries old_shared=$new_shared
+  major_locate_files "$new_bin" "$new"
+}
+
+# PROGRAMS VERSION. The server's package may lack pg_config, so the folders are found from the programs'.
+major_locate_files() {
+  home=$(realpath "$1/..")
+  new_libraries=$home/lib new_shared=$home/share
+  [ -d "$new_libraries" ] || new_libraries=$home/lib64
   for prefix in /usr/share/postgresql/ /usr/share/postgresql; do
-    [ -d "$new_shared" ] || old_shared=$prefix$old new_shared=$prefix$new
+    [ -d "$new_shared" ] || new_shared=$prefix$2
   done
 }
 
@@ -122,13 +129,6 @@ major_copy_settings() {
   [ "$old_folder" = "$old_data" ] || major_carry_over "$old_folder" "$1" trial || return
   find "$1" -maxdepth 2 -type f -name '*.conf' \
     -exec sed -E -i "s#($new_folder|$new_data)([^A-Za-z0-9_.-]|\$)#$1\\2#g" {} +
-}
-
-# FOLDER OUTPUT. Fails with the errors in what the server has printed on that copy of the settings.
-major_object_to_start() {
-  refused=$(printf '%s\n' "$2" | sed -En "s#$1#$old_folder#g; s/.*(LOG|FATAL|CONTEXT): +//p" |
-    grep -vE 'contains errors|^(starting PostgreSQL|listening on|database system is|too many background)') || true
-  major_object_to "${refused:-${2:-no reason was given}}" "PostgreSQL $new would not start with the present settings"
 }
 
 # The new server reads a copy of this host's settings, which has those from Patroni's store too, and exits.
@@ -192,53 +192,16 @@ major_check_database() {
   inside=$(postgres_rows "select spcname::text from pg_tablespace
     where pg_tablespace_location(oid) like '$old_data/%' or pg_tablespace_location(oid) like 'pg\\_tblspc/%'") || exit
   major_object_to "$inside" "Move these tablespaces out of the data folder, or no replica can be copied"
-  # pg_upgrade looks at this only when the server has stopped. Any write until then leaves such a slot behind.
-  unread=$(postgres_rows "select slot_name::text from pg_replication_slots
-    where slot_type = 'logical' and not temporary and not active and $old >= 17") || exit
-  major_object_to "$unread" "pg_upgrade refuses unread changes, so start the consumers of these slots, or drop them"
+  major_check_subscriptions
   cluster=$(observe patroni_ask cluster) || exit
   if printf '%s\n' "$cluster" | grep -qE '^scheduled_switchover\.|\.scheduled_restart\.'; then
     die "Patroni has scheduled a switchover or a restart. Remove it with patronictl flush."
   fi
 }
 
-major_check_slots() {
-  patroni_slots=$(patroni_members | cut -d ' ' -f 5- | tr 'A-Z.-' 'a-z__' | tr -cd 'a-z0-9_\n' | paste -sd ' ')
-  lost=$(postgres_rows "select slot_name || ' (' || slot_type || ')' from pg_replication_slots
-    where not temporary and (slot_type = 'physical' or $old < 17)
-      and slot_name <> all (string_to_array('$patroni_slots', ' '))
-    union select 'the client ' || coalesce(nullif(application_name, ''), host(client_addr)) from pg_stat_replication
-    where translate(lower(application_name), '.-', '__') <> all (string_to_array('$patroni_slots', ' '))
-      and pid not in (select active_pid from pg_replication_slots where active)") || exit
-  major_object_to "$lost" \
-    "These replication slots and clients lose their position, and miss changes or need a new copy"
-}
-
-major_check_subscriptions() {
-  found=$(postgres_rows "select 'the subscription ' || subname from pg_subscription where $old < 17
-    union select 'the replication origin ' || roname from pg_replication_origin where roname not like 'pg\\_%'") || exit
-  major_object_to "$found" "pg_upgrade forgets how far these have come, and disables subscriptions"
-}
-
 major_check_commit_timestamps() {
   is_tracked=$(postgres_rows "select current_setting('track_commit_timestamp')") || exit
   [ "$is_tracked" = off ] || die "pg_upgrade forgets the commit times that track_commit_timestamp has recorded."
-}
-
-# pg_dump passes over these schemas, unless an extension owns the object.
-major_check_catalogue() {
-  found=$(major_rows_everywhere "select pg_describe_object(classid, objid, 0) from pg_depend d
-    where refclassid = 'pg_namespace'::regclass and refobjid = 'information_schema'::regnamespace and objid >= 16384
-      and not exists (select from pg_depend e where (e.classid, e.objid, e.deptype) = (d.classid, d.objid, 'e'))
-    union select pg_describe_object(class, id, 0) from (
-        select tableoid, oid, pronamespace from pg_proc union all select tableoid, oid, relnamespace from pg_class
-        union all select tableoid, oid, oprnamespace from pg_operator
-        union all select tableoid, oid, cfgnamespace from pg_ts_config
-        union all select tableoid, oid, dictnamespace from pg_ts_dict
-        union all select tableoid, oid, collnamespace from pg_collation) own (class, id, schema)
-      where schema = 'pg_catalog'::regnamespace and id >= 16384
-        and not exists (select from pg_depend e where (e.classid, e.objid, e.deptype) = (class, id, 'e'))") || exit
-  major_object_to "$found" "pg_upgrade drops what was added to PostgreSQL's own schemas"
 }
 
 major_is_strict() { grep -qsiE '"synchronous_mode_strict": *"?(true|on|yes|1)' "$data/patroni.dynamic.json"; }
@@ -267,8 +230,7 @@ major_review() {
   major_should_pass major_check_managed_file major_check_patroni_version
   if patroni_leads; then
     major_must_pass major_check_database major_check_restore_command
-    major_should_pass major_check_slots major_check_subscriptions major_check_commit_timestamps \
-      major_check_catalogue major_check_synchronous major_check_recent_backup
+    major_should_pass major_check_slots major_check_commit_timestamps major_check_synchronous major_check_recent_backup
   else
     major_must_pass major_check_copy
     major_should_pass major_check_replica_room

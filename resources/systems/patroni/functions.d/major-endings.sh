@@ -66,17 +66,11 @@ major_copy_primary() (
   sync -f "$3"
 )
 
-# DATA SOCKETS. Prints the options for a server that reaches neither another host nor the archive.
-major_isolating_options() {
-  echo "-c data_directory=$1 -c listen_addresses= -c unix_socket_directories=$2 -c hot_standby=on" \
-    "-c primary_conninfo= -c restore_command= -c recovery_min_apply_delay=0 -c archive_mode=off"
-}
-
 # PROGRAMS DATA CONFIGURATION. Patroni would take a new copy for a crashed primary and recover it as one, after which
 # it can never stream. So its first start is made here, as a standby that nobody can reach.
 major_settle_copy() (
   hours=24
-  options=$(major_isolating_options "$2" "$work")
+  options="$(major_isolating_options "$2" "$work") $(major_no_archive_options)"
   major_run "$1/pg_ctl" -s -D "$3" -l "$work/copy.log" -t $((hours * 3600)) -o "$options" start ||
     die "The copy does not start. $(tail "$work/copy.log")"
   major_stop_server "$2" 600
@@ -100,7 +94,7 @@ major_remember_own_files() {
   major_mark "places-$1" "$(postgres_folders)"
 }
 
-# new|old [finish]. Replaces this node's data with a copy of the primary's, and starts it.
+# new|old [finish|undo]. Replaces this node's data with a copy of the primary's, and starts it.
 major_rebuild() {
   major_read
   if [ "$1" = new ]; then
@@ -118,6 +112,9 @@ major_rebuild() {
       need=must
       { [ "${2-}" != finish ] && ! was_accepted replica-deleted; } || need=may
       major_make_room "$new" "quorate-$old" "$need"
+    elif [ "${2-}" = undo ]; then
+      rm -rf "$aside" # Its links would hold the space.
+      major_make_room "$old" "quorate-$new" may
     else
       major_set_upgraded_data_aside
     fi
@@ -176,14 +173,11 @@ major_check_can_finish() {
 }
 
 major_check_backup_known() {
-  if have pgbackrest && major_run pgbackrest info 2>/dev/null | awk -v version="($new):" '
-    $1 == "db" { is_new = 0 }
-    $1 == "wal" && $4 == version { is_new = 1 }
-    is_new && $1 == "full" && $2 == "backup:" { found = 1 }
-    END { exit !found }'; then
-    return 0
-  fi
-  die "Quorate knows of no backup of PostgreSQL $new, and finishing deletes the last data of $old."
+  major_is_marked started || not_applicable
+  last=$(postgres_last_backup) || exit
+  ended=$([ -z "$last" ] || postgres_backup_time "$last") || exit
+  [ "${ended:-0}" -ge "$(date -r "$state/started" +%s)" ] ||
+    die "Quorate knows of no backup of PostgreSQL $new, and the last data of $old will be deleted."
 }
 
 # Deletes what is left of the old version's data. Its packages stay.
@@ -201,11 +195,12 @@ major_delete_old() {
 # Deletes the old version's folders that were moved aside. The markers that are cleanup tasks outlast the upgrade.
 major_forget() {
   rm -rf "$aside" "$staged" "$work"
-  if major_is_marked "places-$new"; then
+  for pair in "$new:$old" "$old:$new"; do
+    major_is_marked "places-${pair%:*}" || continue
     while read -r place; do
-      rm -rf "$place.quorate-$old"
-    done <"$state/places-$new"
-  fi
+      rm -rf "$place.quorate-${pair#*:}"
+    done <"$state/places-${pair%:*}"
+  done
   find "$state" -mindepth 1 ! -name strict ! -name statistics -delete
 }
 
@@ -219,6 +214,7 @@ major_check_kept_data() {
 major_check_writes_lost() {
   read -r _ since _ <"$state/kept"
   die "Every write since $(date -u -d "@$since" '+%Y-%m-%d %H:%M:%S UTC') is lost, and unlogged tables will be empty." \
+    "Logical slots are lost, and subscriptions are disabled." \
     "Later changes to Patroni's dynamic configuration and with ALTER SYSTEM are reverted." \
     "The upgraded data stays beside the data folder of each other node."
 }
@@ -254,9 +250,9 @@ major_set_upgraded_data_aside() (
 # FOLDER. Its settings name the port, the archive and the files of the running database, so a script overrides them.
 major_prepare_export() (
   [ "$new_folder" = "$new_data" ] || major_carry_over "$new_folder" "$1"
-  options="$(major_isolating_options "$1" "$1") -c port=5432 -c unix_socket_permissions=0700 -c ssl=off"
+  options="$(major_isolating_options "$1" "$1") $(major_no_archive_options) -c port=5432 -c ssl=off"
   options="$options -c hba_file=$1/export-hba.conf -c ident_file=/dev/null -c external_pid_file=$1/export.pid"
-  options="$options -c max_logical_replication_workers=0 -c default_transaction_read_only=on"
+  options="$options -c unix_socket_permissions=0700 -c default_transaction_read_only=on"
   echo 'local all all trust' | major_run tee "$1/export-hba.conf" >/dev/null
   major_run tee "$1/start-for-export" >/dev/null <<SCRIPT
 $new_bin/pg_ctl -s -D $1 -l $1/export.log -o '$options' start || exit
@@ -267,19 +263,25 @@ SCRIPT
 sh $1/start-for-export as PostgreSQL's user. Then delete the folder."
 )
 
-# The kept replica's own copy of the configuration still has the pause.
+# [rollback]. The kept replica's own copy of the configuration still has the pause. It is promoted while it is closed,
+# so that no subscription runs.
 major_promote() {
   major_read
   if major_is_fenced; then
     major_check_kept_data
     major_relax_strict_mode "$old_data"
+    major_stop_server "$old_data" 600
+    major_start_closed "$old_bin" "$old_data" "$old_folder" ''
+    echo 'select pg_promote(true, 3600) where pg_is_in_recovery()' | major_ask '' >/dev/null
+    [ "${1-}" != rollback ] || major_disable_subscriptions
+    major_stop_closed
+    [ ! -e "$old_data/standby.signal" ] || die "The kept replica was not promoted. $(tail -n 3 "$work/closed.log")"
     major_clear_store "$(major_stored_leader)"
   fi
-  major_ask_for_backup "$old"
+  [ "${1-}" != rollback ] || major_ask_for_backup "$old"
   major_start_server
-  postgres_query 'select pg_promote(true, 600) where pg_is_in_recovery()' 600 >/dev/null
   major_await_leader
-  rm -f "$state/kept"
+  rm -rf "$state/kept" "$work"
   major_resume_patroni
 }
 
@@ -290,7 +292,7 @@ major_delete_linked() {
   major_read
   major_verify "$old"
   rm -f "$state/statistics" "$state/strict"
-  patroni_leads || rm -rf "$due"
+  patroni_leads || postgres_drop_task
   [ "$old_data" = "$new_data" ] || rmdir "$new_data" 2>/dev/null || true
   major_remove_folder new
   major_forget

@@ -13,7 +13,7 @@
 
 major_locate_state() { state=$QUORATE_DIR/major-$unit; }
 
-# NAME [CONTENT]. A setting in it may be a secret.
+# NAME [CONTENT]. It may name the objects of a database, so only root can read it.
 major_mark() {
   (umask 077 && printf '%s\n' "${2-}" >"$state/$1.new")
   sync "$state/$1.new"
@@ -46,7 +46,8 @@ major_read() {
   staged=$old_data.quorate-$new
   aside=$old_data.quorate-$old
   work=$old_data.quorate-work
-  due=$QUORATE_DIR/due-$unit
+  lists=$state/lists # root writes these, so they are in no folder of PostgreSQL's user
+  trial_port=50433
   export LC_ALL=C
 }
 
@@ -101,39 +102,63 @@ major_path_edits() (
   done
 )
 
-# new|old. Makes Patroni use that version at its next start.
-major_point_patroni_at() {
-  sed -E -i --follow-symlinks "$(major_path_edits "$1")" "$config_file"
-  sync -f "$config_file"
-  major_point_pgbackrest_at "$1"
-}
+# new|old. Makes Patroni use that version at its next start, and pgBackRest too.
+major_point_patroni_at() (
+  edits=$(major_path_edits "$1")
+  named=$(cat "$state/pgbackrest-file" 2>/dev/null) || named=''
+  set +f
+  for file in "$config_file" "$named" /etc/pgbackrest.conf /etc/pgbackrest/pgbackrest.conf \
+    /etc/pgbackrest/conf.d/*.conf; do
+    [ -f "$file" ] && ! sed -E "$edits" "$file" | cmp -s - "$file" || continue
+    sed -E -i --follow-symlinks "$edits" "$file" && sync -f "$file" || exit
+  done
+)
 
 major_make_folder() { install -d -o "$owner" -g "$(id -g "$owner")" -m 700 "$1"; }
 
 # FOLDER. Deletes its contents.
 major_empty() { [ ! -d "$1" ] || find "$1/" -mindepth 1 -maxdepth 1 ! -name lost+found -exec rm -rf {} +; }
 
+# NAME. Whether this entry of a data folder is PostgreSQL's own.
+major_is_stock() {
+  case $1 in
+    base | global | pg_commit_ts | pg_dynshmem | pg_logical | pg_multixact | pg_notify | pg_replslot) ;;
+    pg_serial | pg_snapshots | pg_stat | pg_stat_tmp | pg_subtrans | pg_tblspc | pg_twophase) ;;
+    pg_wal | pg_xact | PG_VERSION | postmaster.opts | postmaster.pid | recovery.signal | standby.signal) ;;
+    backup_label | backup_label.old | backup_manifest | tablespace_map | tablespace_map.old) ;;
+    current_logfiles | pg_upgrade_output.d | lost+found | core | core.[0-9]* | quorate-hba.conf) ;;
+    *) false ;;
+  esac
+}
+
 # FROM TO [trial]. Copies all but PostgreSQL's own files, because pg_upgrade copies none of it. The settings then name
 # the new paths. What is large, such as the logs, is linked. A trial does without it.
 major_carry_over() (
-  large_kibibytes=16384
-  set +f
-  for entry in "$1"/* "$1"/.[!.]*; do
-    case ${entry##*/} in
-      base | global | pg_commit_ts | pg_dynshmem | pg_logical | pg_multixact | pg_notify | pg_replslot) continue ;;
-      pg_serial | pg_snapshots | pg_stat | pg_stat_tmp | pg_subtrans | pg_tblspc | pg_twophase) continue ;;
-      pg_wal | pg_xact | PG_VERSION | postmaster.opts | postmaster.pid | recovery.signal | standby.signal) continue ;;
-      backup_label | backup_label.old | backup_manifest | tablespace_map | tablespace_map.old) continue ;;
-      current_logfiles | pg_upgrade_output.d | lost+found | core | core.[0-9]*) continue ;;
-    esac
-    [ -e "$entry" ] || [ -L "$entry" ] || continue
-    if [ "$(du -sk "$entry" 2>/dev/null | cut -f 1)" -gt "$large_kibibytes" ]; then
-      [ -z "${3-}" ] && ! major_copy_entry "$entry" "$2" --link 2>/dev/null || continue
-    fi
-    major_copy_entry "$entry" "$2" || exit
+  large_kibibytes=16384 source=$1 target=$2 purpose=${3-}
+  [ -d "$source" ] || exit 0
+  cd "$source" || exit
+  set +f --
+  for entry in ./* ./.[!.]* ./..?*; do
+    major_is_stock "${entry#./}" || { [ ! -e "$entry" ] && [ ! -L "$entry" ]; } || set -- "$@" "$entry"
+  done
+  [ $# -gt 0 ] || exit 0
+  large=$(du -sk "$@" 2>/dev/null | awk -F '\t' -v max="$large_kibibytes" '$1 > max { printf "%s/", $2 }')
+  for entry; do
+    case $purpose:$large in
+      trial:*"$entry/"*) ;;
+      *"$entry/"*) major_copy_entry "$entry" "$target" --link 2>/dev/null || major_copy_entry "$entry" "$target" ;;
+      *) major_copy_entry "$entry" "$target" ;;
+    esac || exit
   done
   edits=$(major_path_edits new)
-  find "$2" -maxdepth 2 -type f \( -name '*.conf' -o -name patroni.dynamic.json \) -exec sed -E -i "$edits" {} +
+  find "$target" -maxdepth 2 -type f \( -name '*.conf' -o -name patroni.dynamic.json \) \
+    -exec sed -E -i "$edits" {} + || exit
+  [ "$purpose" != trial ] || exit 0
+  # The copy is listed twice, so that only what it lacks is left.
+  differing=$(for place in "$source" "$target" "$target"; do
+    cd "$place" && find "$@" -printf '%U:%G,%m,%y %p\n' 2>/dev/null || true
+  done | sort | uniq -u | cut -d / -f 2-)
+  major_object_to "$differing" "The copy in $target lacks these files, or their owner or mode"
 )
 
 # ENTRY FOLDER [CP-OPTION]
@@ -150,6 +175,7 @@ major_create_new_folder() {
   [ "$new_folder" != "$new_data" ] && [ "$new_folder" != "$old_folder" ] || return 0
   install -d -m 755 "${new_folder%/*}" "$new_folder"
   chown --reference="$old_folder" "$new_folder"
+  chmod --reference="$old_folder" "$new_folder"
   major_carry_over "$old_folder" "$new_folder"
   sync -f "$new_folder"
 }
@@ -211,7 +237,8 @@ major_server_runs() { major_run "$old_bin/pg_ctl" -D "$1" status >/dev/null 2>&1
 
 # FOLDER SECONDS [MODE]
 major_stop_server() {
-  ! major_server_runs "$1" || major_run "$old_bin/pg_ctl" -s -D "$1" -t "$2" -m "${3:-fast}" stop
+  ! major_server_runs "$1" || major_run "$old_bin/pg_ctl" -s -D "$1" -t "$2" -m "${3:-fast}" stop ||
+    ! major_server_runs "$1"
 }
 
 # FOLDER FIELD. Prints it from the control file of the old version.

@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A major upgrade of PostgreSQL: the steps of its outage in their order, and those that undo it.
+# A major upgrade of PostgreSQL: the steps of its outage in their order.
 #
 # The primary's markers:
 #   stopping    it may be anywhere between running and converted
 #   started     the new version may have written to the linked files, so the old folder must never start again
+#   verified    it has started closed to clients, and has all that the old one had
+#   opened      clients may have written to it
 # shellcheck shell=sh disable=SC2154,SC2034,SC2030,SC2031,SC2015
 
 # CURL-OPTION… Sends a request for which Patroni may want a password. That stays off the command line.
@@ -123,13 +125,38 @@ major_stop_primary() {
   major_is_paused "$endpoint" || die "Somebody has resumed Patroni."
   [ -z "$kept_server" ] || major_has_received "$kept_server" 0/0 || die "The replica to keep cannot be asked."
   postgres_prepare_stop >/dev/null || exit
+  major_choose_dispensable_slots
   major_fence
   major_mark stopping
+  major_let_consumers_catch_up
   postgres_watch_stop major_stop_server "$old_data" "$stop_seconds"
   [ "$(major_control "$old_data" 'Database cluster state')" = 'shut down' ] || die "PostgreSQL did not stop cleanly."
-  # pg_upgrade moves the checkpoint, so this is the only time to compare it.
+  # The next start moves the checkpoint, so this is the only time to compare it.
   [ -z "$kept_server" ] || major_await 20 "the kept replica to receive the last write" \
     major_has_received "$kept_server" "$(major_control "$old_data" 'Latest checkpoint location')"
+  major_examine_old
+  if [ -n "$kept_server" ] && [ -z "$lacking" ]; then
+    echo "The kept replica has everything: yes"
+  else
+    echo "The kept replica has everything: no"
+  fi
+}
+
+# Only now that nobody can write is it known what the new version must have. Sets $lacking to what no replica has.
+major_examine_old() {
+  # A slot is judged by a copy of it.
+  for_slots="-c max_replication_slots=$(($(postgres_setting max_replication_slots) + 1))"
+  # Advancing a failover slot would wait for standbys that cannot connect.
+  [ "$old" -lt 17 ] || for_slots="$for_slots -c synchronized_standby_slots="
+  major_start_closed "$old_bin" "$old_data" "$old_folder" "$(major_idle_options) $(major_small_options) $for_slots"
+  major_judge_slots
+  major_save_positions
+  major_inventory true >"$lists/before"
+  major_stop_closed
+  major_object_to "$(sed -n 's/\t[^ir]$//p' "$lists/before" | grep '^the table .* of the subscription ')" \
+    "A subscription has begun to copy"
+  lacking=$(sed -En 's/^(the logical slot [^\t]*|the rows of [^\t]*)\t.*/\1/p' "$lists/before")
+  major_mark lacking "$lacking"
 }
 
 # Deletes all that Patroni's store has about the cluster, which includes the old system identifier.
@@ -153,7 +180,7 @@ major_convert() {
   major_is_marked stopping && ! major_is_marked started || die "The primary has not been stopped for this upgrade."
   echo 'local all all trust' | major_run tee "$work/pg_hba.conf" >/dev/null
   major_pg_upgrade "$old_data" "$staged" -o "-c config_file=$old_folder/postgresql.conf" \
-    -o "-c hba_file=$work/pg_hba.conf -c archive_mode=off -c synchronous_standby_names="
+    -o "-c hba_file=$work/pg_hba.conf -c synchronous_standby_names="
   rm -f "$staged/postgresql.conf" "$staged/pg_hba.conf" "$staged/pg_ident.conf"
   major_carry_over "$old_data" "$staged"
   major_set_archive_command "$staged"
@@ -198,18 +225,52 @@ major_await_leader() {
   major_await 60 "Patroni to restore its configuration" patroni_api -f --url "$endpoint/config"
 }
 
-# The point of no return. The outage ends here.
-major_start_new() {
+# It ends with a running Patroni, which leaves PostgreSQL stopped while it is paused.
+major_verify_new() {
   major_read
   [ "$(cat "$new_data/PG_VERSION")" = "$new" ] || die "$new_data is not converted."
   major_mark started
-  rm -f "$aside/global/pg_control.old" "$state/rehearsed"
+  rm -f "$aside/global/pg_control.old"
+  major_stop_server "$new_data" 60
   major_move_log
+  major_try_new "$new_data" "$new_folder"
+  major_object_to_differences
+  major_mark verified
+  major_start_patroni
+  echo "PostgreSQL $new has started, and has the settings, roles, privileges and objects of $old."
+}
+
+# The point of no return. The outage ends here. If the kept replica lacks something, the first start is in this step
+# too, so that its failure waits for the operator.
+major_start_new() {
+  major_read
+  if ! major_is_marked verified; then
+    set +e
+    said=$(set -e && major_verify_new 2>&1)
+    status=$?
+    set -e
+    [ "$status" = 0 ] || major_explain_no_return "$said"
+    printf '%s\n' "$said"
+  fi
+  major_mark opened
+  rm -f "$state/rehearsed"
   major_ask_for_backup "$new"
   major_mark statistics
   cleanup_task "$state/statistics" "Queries are slow without statistics. Run vacuumdb --all --analyze-only."
+  read -r lost_slots <"$state/lost-slots"
+  major_report_lost_slots
   major_start_server
   major_await_leader
+}
+
+# FAILURE
+major_explain_no_return() {
+  advice="$1 No client has reached it. Correct this and retry."
+  ! grep -qs . "$state/differences" ||
+    advice="$1 No client has reached it. To accept that, rename $state/differences to \"accepted\", and retry."
+  [ -n "${all_kept_address-}" ] || die "$advice No replica is kept, so there is no rollback."
+  major_object_to "$(cat "$state/lacking")" "$advice Or roll back: the kept replica has every write, but lacks"
+  die "$1"
 }
 
 # VERSION
@@ -231,67 +292,20 @@ major_resume_patroni() {
 # TARGET for default_statistics_target, or nothing for the usual one. Unlike vacuumdb, ANALYZE includes the parents of
 # partitioned tables. It must be the only statement, or it would keep the lock of every table. It never fails the run.
 major_analyse() (
-  hours=24
   major_read
   # From 18 on, pg_upgrade keeps the statistics, and rough ones would replace them.
   [ -z "${1-}" ] || [ "$new" -lt 18 ] || exit 0
   session_options="-c synchronous_commit=local -c default_transaction_read_only=off -c client_min_messages=error"
   session_options="$session_options ${1:+-c default_statistics_target=$1}"
-  databases=$(postgres_query 'select datname from pg_database where datallowconn')
-  failures=$(printf '%s\n' "$databases" | while IFS= read -r database; do
-    said=$(postgres_query analyze $((hours * 3600)) "$database" 2>&1) || printf '%s\n' "In $database: $said"
-  done)
+  failures=$(postgres_each_database major_analyse_in 2>&1) || true
   [ -z "${1-}" ] || exit 0
-  rm -f "$state/statistics" "$due/statistics"
+  rm -f "$state/statistics"
+  postgres_drop_task statistics
   [ -z "$failures" ] || postgres_leave_task statistics "Run ANALYZE, which has failed. $failures"
 )
 
-# ------------------------------------------------------------------------------------------------------------ undoing
-
-# Leaves the old cluster ready to start, however far major_convert has come.
-major_release_old_cluster() {
-  major_stop_server "$staged" 60 immediate
-  if [ -d "$aside" ]; then
-    rm -rf "$new_data"
-    mv -T "$aside" "$old_data"
-  fi
-  major_stop_server "$old_data" 10 || major_stop_server "$old_data" 60 immediate
-  [ ! -e "$old_data/global/pg_control.old" ] || mv "$old_data/global/pg_control.old" "$old_data/global/pg_control"
-  rm -rf "$old_data"/pg_tblspc/*/"PG_${new}_"* "$state/strict"
-  major_remove_folder new
-  sync -f "$old_data"
-  major_point_patroni_at old
-  rm "$state/stopping"
-  sync "$state"
-}
-
-major_undo_primary() {
-  major_read
-  ! major_is_marked started || die "PostgreSQL $new may have written to the linked files, so $old must not start."
-  ! major_is_marked stopping || major_release_old_cluster
-  major_read
-  major_start_server
-  major_await_leader
-  echo "PostgreSQL $old is running again."
-}
-
-# A node that was only fenced takes part again as it was.
-major_rejoin() {
-  major_read
-  rm -f "$state/kept"
-  major_start_patroni
-}
-
-# A paused Patroni leaves PostgreSQL stopped after a reboot. A failover in its place could lose the last writes.
-major_undo_pause() {
-  major_read
-  major_start_patroni
-  leader=$(major_stored_leader)
-  if major_is_paused "$endpoint" && [ ! -e "$old_data/standby.signal" ] &&
-    [ "${leader:-$member_name}" = "$member_name" ]; then
-    major_start_server
-    major_await_leader
-  fi
-  major_resume_patroni
-  rm -rf "$staged" "$work"
+# DATABASE
+major_analyse_in() {
+  hours=24
+  said=$(postgres_query analyze $((hours * 3600)) "$1" 2>&1) || printf '%s\n' "In $1: $said"
 }

@@ -102,6 +102,8 @@ major_describe_cluster() {
     or name like '%.%' and source = 'configuration file'") || return
   major_make_folder "$work"
   printf '%s\n' "$settings" | major_run tee "$work/settings" >/dev/null
+  install -d -m 700 "$lists"
+  major_settings >"$lists/settings-before"
 }
 
 # FOLDER PROGRAMS. Creates an empty cluster that pg_upgrade accepts beside the running one.
@@ -118,13 +120,14 @@ major_create_cluster() (
   major_run cat "$work/settings" | major_run tee -a "$1/postgresql.conf" >/dev/null
 )
 
-# FROM TO OPTION… The servers listen only on a socket in $work, to which nobody else has access.
+# FROM TO OPTION… The servers listen only on a socket in $work, to which nobody else has access. pg_upgrade would let
+# them run jobs and subscriptions.
 major_pg_upgrade() (
   from=$1 to=$2
   shift 2
   cd "$work" || exit
   said=$(run_as "$owner" "$new_bin/pg_upgrade" --link --jobs "$(nproc)" -b "$old_bin" -d "$from" -D "$to" \
-    --username "$(major_install_user)" "$@" 2>&1) && exit
+    --username "$(major_install_user)" -o "$(major_idle_options)" -O "$(major_idle_options)" "$@" 2>&1) && exit
   printf '%s\n' "$said" | grep . | tail -n 12
   die "pg_upgrade has failed." "$(major_explain_failure "$said" "$work" "$to/pg_upgrade_output.d")"
 )
@@ -152,18 +155,41 @@ major_ask_trial() (
   major_run "$old_bin/$client" -h "$work" -p "$trial_port" -U "$(major_install_user)" "$@"
 )
 
-major_copy_schema() (
-  lock_seconds=60
-  major_run "$old_bin/pg_ctl" -s -D "$work/old" -l "$work/old.log" \
-    -o "-p $trial_port -k $work -c listen_addresses= -c fsync=off" start || die "$(tail "$work/old.log")"
+# PROGRAM ARGUMENT… Writes the running server's schema to the trial's, as pg_upgrade would dump it. That keeps what a
+# usual dump leaves out or makes afresh, such as the objects of an outdated extension.
+major_dump_into_trial() (
+  lock_seconds=60 client=$1 user=$(major_install_user)
+  shift
   (
     postgres_sign_in
-    major_run "$old_bin/pg_dumpall" -w -h "$host" -p "$number" --schema-only --no-tablespaces --no-subscriptions \
-      --no-role-passwords --lock-wait-timeout "${lock_seconds}s" -f "$work/schema.sql"
-  )
-  user=$(major_install_user)
-  major_run grep -vxF -e "CREATE ROLE $user;" -e "CREATE ROLE \"$user\";" "$work/schema.sql" |
-    major_ask_trial psql -Xq -v ON_ERROR_STOP=1 -d postgres >/dev/null || die "The schema could not be copied."
+    major_run "$old_bin/$client" -w -h "$host" -p "$number" --role="$user" --binary-upgrade --schema-only \
+      --no-tablespaces --lock-wait-timeout "${lock_seconds}s" -f "$work/schema.sql" "$@"
+  ) && major_ask_trial psql -Xq -v ON_ERROR_STOP=1 -d "$entrance" -f "$work/schema.sql" >/dev/null ||
+    die "The schema could not be copied."
+)
+
+# DATABASE. The two that initdb has made are replaced, each from within the other.
+major_copy_database() (
+  export PGDATABASE="$1"
+  case $1 in
+    template1) entrance=postgres && major_dump_into_trial pg_dump --create --clean ;;
+    postgres) major_dump_into_trial pg_dump --create --clean ;;
+    *) major_dump_into_trial pg_dump --create ;;
+  esac
+)
+
+# What changes while the schema is copied is left out of the comparison. So is what the copy does without.
+major_copy_schema() (
+  entrance=template1
+  major_run "$old_bin/pg_ctl" -s -D "$work/old" -l "$work/old.log" \
+    -o "-b -p $trial_port -k $work -c listen_addresses= -c fsync=off $(major_idle_options)" start ||
+    die "$(tail "$work/old.log")"
+  major_inventory true >"$lists/first"
+  major_save_positions
+  major_dump_into_trial pg_dumpall --roles-only --no-role-passwords
+  postgres_each_database major_copy_database
+  major_inventory true >"$lists/second"
+  comm -12 "$lists/first" "$lists/second" | sed -E '/^the (tablespace|password of) /d' >"$lists/before"
   major_stop_server "$work/old" 60
 )
 
@@ -194,22 +220,19 @@ major_changed_defaults() (
     }' - "$work/defaults"
 )
 
-# SECONDS that pg_upgrade took on the copy. Prints what to expect.
+# SECONDS that the upgrade of the copy took. Prints what to expect.
 major_forecast() (
   # Stopping and starting the primary, and the time between the steps.
-  fixed_seconds=3
-  large_objects_a_second=2000
+  fixed_seconds=4
   copied_bytes_a_second=100000000
-  objects=$(major_rows_everywhere 'select count(*) from pg_largeobject_metadata')
   bytes=$(postgres_query 'select sum(pg_database_size(oid)) from pg_database' 300)
-  printf '%s\n' "$objects" | awk -v trial="$1" -v fixed="$fixed_seconds" -v pace="$large_objects_a_second" \
-    -v bytes="$bytes" -v speed="$copied_bytes_a_second" -v members="$members" '
+  awk -v trial="$1" -v fixed="$fixed_seconds" -v bytes="$bytes" -v speed="$copied_bytes_a_second" \
+    -v members="$members" '
     function time(seconds) {
       return seconds < 120 ? sprintf("%d s", seconds + 0.5) : sprintf("%d min", seconds / 60 + 1)
     }
-    { objects += $1 }
-    END {
-      printf "about %s", time(trial + fixed + objects / pace)
+    BEGIN {
+      printf "about %s", time(trial + fixed)
       if (members > 1) printf ", and then %s without a standby if it is copied at %d MB/s",
         time(10 + bytes / speed), speed / 1000000
       print ""
@@ -220,30 +243,37 @@ major_end_trial() {
   for cluster in "$work/old" "$work/new"; do
     major_stop_server "$cluster" 60 immediate
   done
-  rm -rf "$work"
+  rm -rf "$work" "$lists"
 }
 
 # Call it in a subshell, whose end removes the trial.
 major_begin_trial() {
-  trial_port=50433
   major_end_trial
   trap major_end_trial EXIT
   major_describe_cluster
 }
 
-# Only a real start reads the access rules, the certificates and the preloaded libraries. The options protect the
-# running server: no network, archive, log file or job, and little memory. major_check_settings has the real values.
-major_check_start() {
-  major_begin_trial || exit
-  major_create_cluster "$work/new" "$new_bin" || exit
-  major_try_pgbackrest "$work/new" || exit
+# Gives the trial's new cluster this host's own configuration and files.
+major_configure_trial() {
   rm "$work"/new/postgresql.conf "$work"/new/pg_hba.conf "$work"/new/pg_ident.conf
-  major_copy_settings "$work/new" || exit
-  options="$(major_isolating_options "$work/new" "$work") -p $trial_port -c external_pid_file=$work/trial.pid"
-  options="$options -c max_worker_processes=0 -c autovacuum=off -c shared_buffers=16MB -c huge_pages=off"
-  options="$options -c min_dynamic_shared_memory=0 -c logging_collector=off -c log_destination=stderr -c lc_messages=C"
-  major_run "$new_bin/pg_ctl" -s -D "$work/new" -l "$work/new.log" -o "$options" start >/dev/null 2>&1 && return
-  major_object_to_start "$work/new" "$(cat "$work/new.log")"
+  major_copy_settings "$work/new"
+}
+
+# The running server needs the memory. major_check_settings has the real values.
+major_trial_options() { echo "$(major_small_options) -c min_dynamic_shared_memory=0"; }
+
+# Prints which of those settings have another value in the files than is in use, because the trial cannot show that.
+major_pending_memory() {
+  grep -E '^(shared_buffers|huge_pages|min_dynamic_shared_memory) ' "$lists/settings-before" |
+    while read -r name _ _ in_use; do
+      [ "$(postgres_setting "$name")" = "$in_use" ] || echo "$name"
+    done
+}
+
+major_check_start() {
+  major_begin_trial && major_create_cluster "$work/new" "$new_bin" && major_try_pgbackrest "$work/new" &&
+    major_configure_trial || exit
+  major_start_closed "$new_bin" "$work/new" "$work/new" "$(major_idle_options) $(major_trial_options)"
 }
 
 # Really upgrades a copy of the schema. Unlike pg_upgrade --check, that finds what cannot be restored, and takes
@@ -259,9 +289,14 @@ major_rehearse() {
   major_create_cluster "$work/new" "$new_bin"
   read -r began _ </proc/uptime
   major_pg_upgrade "$work/old" "$work/new"
+  major_configure_trial
+  major_try_new "$work/new" "$work/new" "$(major_trial_options)"
   read -r ended _ </proc/uptime
   seconds=$(awk "BEGIN { printf \"%.1f\", $ended - $began }")
-  echo "pg_upgrade took $seconds s on a copy of the schema."
+  echo "The upgrade took $seconds s on a copy of the schema."
+  major_mark lost "$(cat "$lists/lost")"
+  major_mark changed "$(major_pending_memory | sort -u - "$lists/changed")"
+  major_should_pass major_check_objects major_check_changed_settings
   major_check_running_server
   defaults=$(major_changed_defaults)
   major_mark defaults "$defaults"

@@ -125,6 +125,7 @@ postgres_stop_holders() (
 # COMMAND… Runs a command that stops PostgreSQL. It fails early if a primary stays in its shutdown, so that the run
 # tells the operator why. Patroni promotes the successor while the former primary still waits for its archiver or a
 # physical walsender; the command has then succeeded, and there is more time.
+# A caller that has already closed the server to connections sets $consumers.
 postgres_watch_stop() (
   grace_seconds=5 notice_seconds=10 outage_seconds=30 demoted_seconds=180
   if [ "$kind" = witness ] || [ "$installed_by" = container ] || ! patroni_read; then
@@ -133,7 +134,7 @@ postgres_watch_stop() (
   fi
   was_primary='' since='' has_told='' recorded=''
   ! postgres_runs_as_primary || was_primary=yes
-  consumers=$(postgres_logical_consumers 2>/dev/null) || true
+  ! latest=$(postgres_logical_consumers 2>/dev/null) || consumers=$latest
   "$@" &
   stopper=$!
   while sleep 0.3; do
@@ -147,7 +148,7 @@ postgres_watch_stop() (
     seconds=$((now - ${since:=$now}))
     [ "$seconds" -ge "$grace_seconds" ] || continue
     # A walsender that cannot send its last message to a frozen client needs the signal twice.
-    ended=$(postgres_end_consumers "$consumers")
+    ended=$(postgres_end_consumers "${consumers-}")
     [ -n "$recorded" ] || [ -z "$ended" ] || printf '%s\n' "${recorded:=$ended}"
     [ "$seconds" -ge "$notice_seconds" ] || continue
     held="PostgreSQL has been stopping for $seconds s, and waits for: $(postgres_stop_holders)."
