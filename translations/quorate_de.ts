@@ -29287,32 +29287,12 @@ Weitere Hilfe
         <translation>Kein Replikationsslot und kein Client verliert seine Position</translation>
     </message>
     <message>
-        <source>Let logical consumers catch up and stop the writers first. Standby clusters need a new copy afterwards.</source>
-        <translation>Lassen Sie logische Empfänger aufholen, und stoppen Sie zuerst die schreibenden Clients. Standby-Cluster brauchen danach eine neue Kopie.</translation>
-    </message>
-    <message>
-        <source>No subscription loses its position</source>
-        <translation>Keine Subskription verliert ihre Position</translation>
-    </message>
-    <message>
-        <source>Stop the writes at the publisher first, and enable and refresh the subscriptions afterwards.</source>
-        <translation>Stoppen Sie zuerst die Schreibvorgänge beim Publisher; aktivieren und aktualisieren Sie danach die Subskriptionen.</translation>
-    </message>
-    <message>
         <source>No commit times are lost</source>
         <translation>Keine Commit-Zeiten gehen verloren</translation>
     </message>
     <message>
         <source>Save those that you need from pg_xact_commit_timestamp first.</source>
         <translation>Sichern Sie die benötigten zuerst mit pg_xact_commit_timestamp.</translation>
-    </message>
-    <message>
-        <source>Nothing was added to PostgreSQL&apos;s own schemas</source>
-        <translation>PostgreSQLs eigenen Schemas wurde nichts hinzugefügt</translation>
-    </message>
-    <message>
-        <source>Move them into another schema, or create them again afterwards.</source>
-        <translation>Verschieben Sie die Objekte in ein anderes Schema, oder legen Sie sie danach neu an.</translation>
     </message>
     <message>
         <source>Writes need no standby while the replicas are copied</source>
@@ -29357,10 +29337,6 @@ Weitere Hilfe
     <message>
         <source>A backup of the new version is known</source>
         <translation>Eine Sicherung der neuen Version ist bekannt</translation>
-    </message>
-    <message>
-        <source>Take one first, unless you have done so with another tool than pgBackRest.</source>
-        <translation>Erstellen Sie zuerst eine, sofern Sie das nicht mit einem anderen Werkzeug als pgBackRest getan haben.</translation>
     </message>
     <message>
         <source>The kept replica still has its data</source>
@@ -29491,10 +29467,6 @@ Weitere Hilfe
         <translation>PostgreSQL auf eine neue Hauptversion aktualisieren</translation>
     </message>
     <message>
-        <source>Until the new version is started, a failure or a cancel brings the old one back by itself, and no write is lost. After that, you can roll back onto the kept replica ({keep}) until you finish the upgrade, and lose the writes since.</source>
-        <translation>Bis die neue Version gestartet ist, bringt ein Fehler oder Abbruch die alte von selbst zurück, und kein Schreibvorgang geht verloren. Danach ist bis zum Abschluss des Upgrades ein Rollback auf das zurückbehaltene Replikat ({keep}) möglich; dabei gehen die Schreibvorgänge seither verloren.</translation>
-    </message>
-    <message>
         <source>Replica to keep on the old version for a rollback, or none (empty: Quorate chooses)</source>
         <translation>Replikat, das für ein Rollback auf der alten Version bleibt, oder none (leer: Quorate wählt)</translation>
     </message>
@@ -29535,10 +29507,6 @@ Weitere Hilfe
         <translation>pg_upgrade ausführen</translation>
     </message>
     <message>
-        <source>Start the new version</source>
-        <translation>Die neue Version starten</translation>
-    </message>
-    <message>
         <source>Resume PgBouncer if it is there</source>
         <translation>PgBouncer fortsetzen, falls vorhanden</translation>
     </message>
@@ -29557,10 +29525,6 @@ Weitere Hilfe
     <message>
         <source>Replicas</source>
         <translation>Replikate</translation>
-    </message>
-    <message>
-        <source>Start the old version again</source>
-        <translation>Die alte Version wieder starten</translation>
     </message>
     <message>
         <source>Undo</source>
@@ -30049,6 +30013,66 @@ Weitere Hilfe
     <message>
         <source>is not allowed for a check that guards against a loss</source>
         <translation>ist bei einer Prüfung, die vor einem Verlust schützt, nicht erlaubt</translation>
+    </message>
+    <message>
+        <source>No node is kept, so the run cannot return to the former version once the new one has been started. Only a backup leads back then.</source>
+        <translation>Es wird kein Knoten zurückbehalten. Sobald die neue Version gestartet wurde, kann der Lauf daher nicht zur früheren zurückkehren. Dann führt nur eine Sicherung zurück.</translation>
+    </message>
+    <message>
+        <source>Start the consumers of logical slots, or drop the slots. Standby clusters need a new copy afterwards.</source>
+        <translation>Starten Sie die Empfänger der logischen Slots, oder löschen Sie die Slots. Standby-Cluster brauchen danach eine neue Kopie.</translation>
+    </message>
+    <message>
+        <source>The rehearsal has kept all roles, privileges and objects</source>
+        <translation>Der Probelauf hat alle Rollen, Rechte und Objekte erhalten</translation>
+    </message>
+    <message>
+        <source>Move them out of PostgreSQL&apos;s own schemas and rehearse again, or restore them afterwards.</source>
+        <translation>Verschieben Sie die Objekte aus PostgreSQLs eigenen Schemas, und wiederholen Sie den Probelauf, oder stellen Sie sie danach wieder her.</translation>
+    </message>
+    <message>
+        <source>The rehearsal has kept the settings that are in use</source>
+        <translation>Der Probelauf hat die wirksamen Einstellungen erhalten</translation>
+    </message>
+    <message>
+        <source>Apply or undo the pending changes, and rehearse again.</source>
+        <translation>Wenden Sie die ausstehenden Änderungen an, oder nehmen Sie sie zurück, und wiederholen Sie den Probelauf.</translation>
+    </message>
+    <message>
+        <source>Take one first, unless you have done so with another tool than pgBackRest.</source>
+        <translation>Erstellen Sie zuerst eine, sofern Sie das nicht mit einem anderen Werkzeug als pgBackRest getan haben.</translation>
+    </message>
+    <message>
+        <source>Until a client can reach the new version, a failure or a cancel brings the old one back, and no write is lost. After that, you can roll back onto the kept replica ({keep}) until you finish the upgrade, and lose the writes since.</source>
+        <translation>Bis ein Client die neue Version erreichen kann, bringt ein Fehler oder Abbruch die alte zurück, und kein Schreibvorgang geht verloren. Danach ist bis zum Abschluss des Upgrades ein Rollback auf das zurückbehaltene Replikat ({keep}) möglich; dabei gehen die Schreibvorgänge seither verloren.</translation>
+    </message>
+    <message>
+        <source>The kept replica has everything</source>
+        <translation>Das zurückbehaltene Replikat hat alles</translation>
+    </message>
+    <message>
+        <source>The kept replica takes over</source>
+        <translation>Das zurückbehaltene Replikat übernimmt</translation>
+    </message>
+    <message>
+        <source>Start the new version closed to clients and verify it</source>
+        <translation>Die neue Version ohne Clients starten und prüfen</translation>
+    </message>
+    <message>
+        <source>Open the new version to clients</source>
+        <translation>Die neue Version für Clients öffnen</translation>
+    </message>
+    <message>
+        <source>Start the old version again if its data is intact</source>
+        <translation>Die alte Version wieder starten, falls ihre Daten unversehrt sind</translation>
+    </message>
+    <message>
+        <source>Otherwise promote the kept replica</source>
+        <translation>Andernfalls das zurückbehaltene Replikat zum Primärserver machen</translation>
+    </message>
+    <message>
+        <source>Copy the kept replica if it has taken over</source>
+        <translation>Das zurückbehaltene Replikat kopieren, falls es übernommen hat</translation>
     </message>
 </context>
 <context>

@@ -79,7 +79,8 @@ expect_running() { # major version, hosts
     expect_equal "the data on host-$host" "$(contents "$host")" "$contents_before"
     on "$host" '! ls /etc/systemd/system/patroni.service.d/quorate* 2>/dev/null'
   done
-  expect_equal "standbys that stream" "$(ask "$(lab leader)" "select count(*) from pg_stat_replication where state = 'streaming'")" \
+  expect_equal "standbys that stream" "$(ask "$(lab leader)" "select count(*) from pg_stat_replication where state = 'streaming'
+    and application_name like 'host-%'")" \
     $(($(wc -w <<<"$2") - 1))
 }
 

@@ -548,9 +548,9 @@ preflight:
     before: [major-rebuild-kept]
   new-backup:
     title: A backup of the new version is known
-    run: major_begin_check primary; major_check_backup_known
-    cure: Take one first. For another tool than pgBackRest, set last-backup-command.
-    before: [major-delete-old]
+    run: major_begin_check_of_kept; major_check_backup_known
+    cure: Take one first, unless you have done so with another tool than pgBackRest.
+    before: [major-rebuild-kept]
     severity: info
   kept-data:
     title: The kept replica still has its data

@@ -2,12 +2,12 @@
 # When the last backup ended, by pgBackRest or the setting last-backup-command.
 # shellcheck shell=sh disable=SC2154,SC2015
 
-# Prints nothing if the running version has no backup. Fails with 3 if the server does not archive with pgBackRest.
+# [VERSION], or the running one. Prints nothing if it has no backup. Fails with 3 unless pgBackRest is the archiver.
 # "info" exits with 0 even if it cannot read the repository, and older releases print local times without their zone.
 pgbackrest_last_backup() (
   export TZ=UTC
   info=$(major_pgbackrest info) || exit
-  printf '%s\n' "$info" | awk -v version="($(cat "$data/PG_VERSION")):" '
+  printf '%s\n' "$info" | awk -v version="(${1:-$(cat "$data/PG_VERSION")}):" '
     /^ *status: (ok|error \(no valid backups)/ { is_read = 1 }
     $1 == "db" { is_current = $2 == "(current)" }
     $1 == "wal" && $2 == "archive" && $4 != version { is_current = 0 }

@@ -9,10 +9,10 @@ postgres_archiver() {
     current_setting('archive_command')) where current_setting('archive_mode') <> 'off'"
 }
 
-# [ARCHIVER]. Prints the options with which archive_command finds its stanza, a line each. Fails with 3 unless it runs
-# pgBackRest, and nothing else.
+# Prints the options with which archive_command finds its stanza, a line each. Fails with 3 unless it runs pgBackRest,
+# and nothing else. A caller that has the command sets $archiver.
 major_pgbackrest_options() (
-  command=${1-$(postgres_archiver)} || exit
+  command=${archiver-$(postgres_archiver)} || exit
   case $command in
     *[\;\&\|]*) exit 3 ;;
     *pgbackrest\ *--stanza*) ;;
@@ -38,7 +38,7 @@ major_read_archive_conflict() {
   case $archiver in
     '' | : | true | */bin/true | 'cd .' | 'exit 0' | *'cat PG_VERSION'*) return ;;
   esac
-  major_pgbackrest_options "$archiver" >/dev/null ||
+  major_pgbackrest_options >/dev/null ||
     conflict="PostgreSQL $new would archive into the place of $old, and spoil its backups."
 }
 

@@ -172,12 +172,12 @@ major_check_can_finish() {
     die "No replica streams from the new primary, so this one is the only other copy of the data."
 }
 
+# This server is stopped, so its archiver is read from its files.
 major_check_backup_known() {
-  major_is_marked started || not_applicable
-  last=$(postgres_last_backup) || exit
-  ended=$([ -z "$last" ] || postgres_backup_time "$last") || exit
-  [ "${ended:-0}" -ge "$(date -r "$state/started" +%s)" ] ||
-    die "Quorate knows of no backup of PostgreSQL $new, and the last data of $old will be deleted."
+  [ -z "$last_backup_command" ] || not_verified "Only the primary runs last-backup-command. Overview has its answer."
+  archiver=$(postgres_setting archive_command) || archiver=''
+  [ -n "$(pgbackrest_last_backup "$new" 2>/dev/null)" ] ||
+    die "Quorate knows of no backup of PostgreSQL $new, and finishing deletes the last data of $old."
 }
 
 # Deletes what is left of the old version's data. Its packages stay.
