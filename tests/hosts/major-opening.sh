@@ -103,7 +103,7 @@ case_eighteen() {
   upgrade ctl --report report
   expect_output 'PostgreSQL 15\.[0-9]+.* 18'
   expect_no_lost_write
-  finish
+  finish --report finished
   expect_whole 18
   patience=30 await "the consumer" consumer_has_all
 }

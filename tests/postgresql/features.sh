@@ -143,7 +143,7 @@ has_failover_slot() {
 has_collation_warning() {
   ((old >= 15)) || return 0
   needs_logical
-  sql -c "create database collated template template0 locale_provider icu icu_locale 'en'" -c "update pg_database set datcollversion = '1' where datname = 'collated'"
+  sql -c 'create database collated' -c "update pg_database set datcollversion = '1' where datname = 'collated'"
   sql -d collated -c "select from pg_create_logical_replication_slot('collated', 'pgoutput')" 2>/dev/null
 }
 # A second server's rows go through this one and back, so it has a subscription, and a slot with a consumer.

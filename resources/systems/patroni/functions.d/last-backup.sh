@@ -2,7 +2,7 @@
 # When the last backup ended, by pgBackRest or the setting last-backup-command.
 # shellcheck shell=sh disable=SC2154,SC2015
 
-# [VERSION], or the running one. Prints nothing if it has no backup. Fails with 3 unless pgBackRest is the archiver.
+# VERSION, or '' for the running one. Prints nothing if that has no backup. Fails with 3 unless pgBackRest archives.
 # "info" exits with 0 even if it cannot read the repository, and older releases print local times without their zone.
 pgbackrest_last_backup() (
   export TZ=UTC
@@ -18,7 +18,7 @@ pgbackrest_last_backup() (
 # Prints when the last backup of the running version ended, or nothing.
 postgres_last_backup() {
   if [ -z "$last_backup_command" ]; then
-    pgbackrest_last_backup 2>/dev/null || true
+    pgbackrest_last_backup '' 2>/dev/null || true
     return
   fi
   said=$(major_run sh -c "$last_backup_command") || die "last-backup-command has failed."
@@ -51,7 +51,7 @@ postgres_backup_state() (
     last=$(postgres_last_backup 2>/dev/null) || die "last-backup-command has failed."
     [ -n "$last" ] || die "last-backup-command prints nothing."
   else
-    last=$(pgbackrest_last_backup 2>/dev/null) || case $? in
+    last=$(pgbackrest_last_backup '' 2>/dev/null) || case $? in
       3) die "archive_command does not run pgBackRest. Set last-backup-command." ;;
       *) die "pgbackrest info has failed." ;;
     esac

@@ -106,7 +106,7 @@ SQL
 # Prints "NAME IS-DEFAULT TYPE VALUE" for each setting that the server has from a file, or leaves at its default.
 # Those of TCP read as 0 on a socket.
 major_settings() {
-  echo "select name, source = 'default', vartype, translate(setting, E'\n', ' ') from pg_settings
+  echo "select name, source = 'default', vartype, translate(setting, chr(10), ' ') from pg_settings
     where source in ('default', 'configuration file') and name !~ '^tcp_'" | major_ask '' -F ' '
 }
 
