@@ -23,6 +23,7 @@ major_small_options() { echo "-c shared_buffers=16MB -c huge_pages=off"; }
 major_start_closed() {
   [ -d "$work" ] || major_make_folder "$work"
   rm -f "$work/closed.log"
+  read -r starting <"$2/PG_VERSION"
   closed_options="$(major_isolating_options "$2" "$work") -p $trial_port -c external_pid_file=$work/closed.pid"
   closed_options="$closed_options -c autovacuum=off -c archive_command= -c synchronous_standby_names="
   closed_options="$closed_options -c logging_collector=off -c log_destination=stderr -c lc_messages=C $4"
@@ -50,7 +51,8 @@ major_object_to_start() {
   case $1 in "$new_folder") real=$new_folder ;; *) real=$old_folder ;; esac
   refused=$(printf '%s\n' "$2" | sed -En "s#$1#$real#g; s/.*(LOG|FATAL|PANIC|CONTEXT): +//p" |
     grep -vE 'contains errors|^(starting PostgreSQL|listening on|database system (is|was)|too many background)') || true
-  major_object_to "${refused:-${2:-no reason was given}}" "PostgreSQL does not start with these settings"
+  major_object_to "${refused:-${2:-no reason was given}}" \
+    "PostgreSQL ${starting:-$new} does not start with these settings"
 }
 
 # DATABASE PSQL-OPTION… Runs the statements on standard input, on the closed server or else on the running one.
