@@ -29351,10 +29351,6 @@ Weitere Hilfe
         <translation>Kein Schreibvorgang geht verloren</translation>
     </message>
     <message>
-        <source>Stop the writers, and export what you need from the new version first.</source>
-        <translation>Stoppen Sie die schreibenden Clients, und exportieren Sie zuerst aus der neuen Version, was Sie brauchen.</translation>
-    </message>
-    <message>
         <source>Finish the major upgrade of PostgreSQL</source>
         <translation>Upgrade der Hauptversion von PostgreSQL abschließen</translation>
     </message>
@@ -30043,8 +30039,8 @@ Weitere Hilfe
         <translation>Erstellen Sie zuerst eine, sofern Sie das nicht mit einem anderen Werkzeug als pgBackRest getan haben.</translation>
     </message>
     <message>
-        <source>Until a client can reach the new version, a failure or a cancel brings the old one back, and no write is lost. After that, you can roll back onto the kept replica ({keep}) until you finish the upgrade, and lose the writes since.</source>
-        <translation>Bis ein Client die neue Version erreichen kann, bringt ein Fehler oder Abbruch die alte zurück, und kein Schreibvorgang geht verloren. Danach ist bis zum Abschluss des Upgrades ein Rollback auf das zurückbehaltene Replikat ({keep}) möglich; dabei gehen die Schreibvorgänge seither verloren.</translation>
+        <source>Until a client can reach the new version, a failure or a cancel brings the old one back, and no write is lost. Only if the new version fails its first start and the database has logical slots or rows in unlogged tables, the run stops and asks. Later, you can roll back onto the kept replica ({keep}) until you finish the upgrade, and lose the writes since.</source>
+        <translation>Bis ein Client die neue Version erreichen kann, bringt ein Fehler oder Abbruch die alte zurück, und kein Schreibvorgang geht verloren. Nur wenn der erste Start der neuen Version fehlschlägt und die Datenbank logische Slots oder Zeilen in ungeloggten Tabellen hat, hält der Lauf an und fragt. Später ist bis zum Abschluss des Upgrades ein Rollback auf das zurückbehaltene Replikat ({keep}) möglich; dabei gehen die Schreibvorgänge seither verloren.</translation>
     </message>
     <message>
         <source>The kept replica has everything</source>
@@ -30073,6 +30069,18 @@ Weitere Hilfe
     <message>
         <source>Copy the kept replica if it has taken over</source>
         <translation>Das zurückbehaltene Replikat kopieren, falls es übernommen hat</translation>
+    </message>
+    <message>
+        <source>A replica has all that a return to the old version needs</source>
+        <translation>Ein Replikat hat alles, was eine Rückkehr zur alten Version braucht</translation>
+    </message>
+    <message>
+        <source>Empty those tables if their rows do not matter. Otherwise, be ready to decide.</source>
+        <translation>Leeren Sie diese Tabellen, wenn ihre Zeilen entbehrlich sind. Andernfalls halten Sie sich für eine Entscheidung bereit.</translation>
+    </message>
+    <message>
+        <source>Export what you need from the new version, now or from the data that is moved aside.</source>
+        <translation>Exportieren Sie aus der neuen Version, was Sie brauchen, jetzt oder aus den beiseitegelegten Daten.</translation>
     </message>
 </context>
 <context>

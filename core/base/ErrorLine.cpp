@@ -35,7 +35,8 @@ ErrorLine errorLineIn(const QString& output)
     const QString lines = QString(output).remove(u'\r');
     for (const QRegularExpression& pattern : byRank) {
         if (const QString line = pattern.match(lines).captured().simplified(); !line.isEmpty()) {
-            return {line.left(kErrorLineMax), pattern == reported, line.contains(ofHost)};
+            const QString mark = line.size() > kErrorLineMax ? QStringLiteral("…") : QString();
+            return {line.left(kErrorLineMax) + mark, pattern == reported, line.contains(ofHost)};
         }
     }
     return {};

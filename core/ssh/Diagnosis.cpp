@@ -25,7 +25,7 @@ QString failureExcerpt(const QString& output, qsizetype lines)
 {
     const QString cause = lastLines(errorLineIn(output).text);
     const QString last = lastLines(output, lines);
-    return last.contains(cause) ? last : cause + QStringLiteral(" … ") + last;
+    return last.contains(cause.section(u'…', 0, 0)) ? last : cause + QStringLiteral(" … ") + last;
 }
 
 Error diagnose(const QString& host, const QString& messages, bool wasConnected, os::Family system)

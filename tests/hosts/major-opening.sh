@@ -28,7 +28,7 @@ returns_by_itself() {
 stops_for_unlogged_rows() {
   spoil_start
   exits 1 upgrade ctl --param "keep=host-$kept"
-  expect_stop '.*' 'No client has reached it.*lacks: the rows of the unlogged table public.scratch in postgres'
+  expect_stop '.*' 'No client has reached it.*lose: the rows of the unlogged table public.scratch in postgres'
   on "$primary" '! pg_isready -h 127.0.0.1'
 }
 
@@ -37,7 +37,8 @@ asks_for_unlogged_rows() {
   lab load
   stops_for_unlogged_rows
   exits 1 roll_back
-  expect_output 'unlogged tables will be empty'
+  expect_output 'loses only: the rows of the unlogged table public.scratch'
+  expect_no_match "a loss of writes that is none" 'Every write since' "$output"
   on "$primary" 'sed -i /old_snapshot/d /var/lib/postgresql/17/main/postgresql.auto.conf'
   ctl run retry
   expect_no_lost_write

@@ -15,7 +15,7 @@ stabilisation: $stabilisation
 checks: [no-foreign-work]
 # The upgraded nodes may be in any state, because their data is set aside.
 repairs: [not-ready, not-serving, no-owner, no-successor, paused, node-error, archiver, configuration, postgresql-configuration, recovery-flags,
-  running-backup, suspended, synchronous-standby, pending-settings, start-files]
+  running-backup, suspended, synchronous-standby, pending-settings, start-files, "task:paused", "task:fenced", "task:pooler"]
 parameters:
   - {id: keep, type: text, title: The kept replica (Quorate fills it in), default: ""}
   - {id: stabilisation, type: duration, title: How long the cluster must stay healthy afterwards (at least 10 s), default: 10 s}

@@ -9,7 +9,8 @@ users:
   cut-off: true
   impact: "PostgreSQL is stopped while pg_upgrade runs. The rehearsal expects this outage: {expected-outage}."
 undo: >-
-  Until a client can reach the new version, a failure or a cancel brings the old one back, and no write is lost. After that, you can
+  Until a client can reach the new version, a failure or a cancel brings the old one back, and no write is lost. Only if the new version
+  fails its first start and the database has logical slots or rows in unlogged tables, the run stops and asks. Later, you can
   roll back onto the kept replica ({keep}) until you finish the upgrade, and lose the writes since.
 rehearsal: {procedure: patroni-major-rehearsal, result: $expected-outage}
 keeps: {node: $keep, finish: patroni-major-finish}

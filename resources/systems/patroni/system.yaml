@@ -524,6 +524,13 @@ preflight:
     cure: Take one. For another tool than pgBackRest, set last-backup-command.
     before: [major-pause]
     severity: warning
+  replica-lacks:
+    title: A replica has all that a return to the old version needs
+    run: major_begin_check primary; major_check_replica_lacks
+    cure: Empty those tables if their rows do not matter. Otherwise, be ready to decide.
+    before: [major-pause]
+    severity: info
+    lasting: true
   replica-deleted:
     title: There is room to keep the replica's data until it has been copied
     run: major_begin_check; major_check_replica_room
@@ -566,9 +573,9 @@ preflight:
     severity: warning
   writes-lost:
     title: No write is lost
-    run: major_begin_check_of_kept; major_check_writes_lost
-    cure: Stop the writers, and export what you need from the new version first.
-    before: [major-promote]
+    run: major_check_writes_lost
+    cure: Export what you need from the new version, now or from the data that is moved aside.
+    before: [major-abandon, major-promote]
     severity: warning
 
 recovery:

@@ -6,6 +6,9 @@
 #include "tests/fixtures/PostgresCluster.h"
 #include "tests/fixtures/UnpatchedEtcd.h"
 #include "ui/common/table/TableView.h"
+#include "ui/upgrade/UpgradePane.h"
+#include "ui/upgrade/wizard/MethodChoice.h"
+#include "ui/upgrade/wizard/UpgradeWizard.h"
 
 namespace quorate::ui {
 namespace {
@@ -122,6 +125,23 @@ TEST_F(MajorUpgradeWindow, OffersTheUpgradeWithTheRehearsalsResult)
          u"upgradePane"_s);
     ASSERT_TRUE(shows(u"Expected outage: about 9 s"_s));
     EXPECT_EQ(plannedBy(u"Upgrade…"_s), kUpgrade);
+}
+
+TEST_F(MajorUpgradeWindow, PlanningAgainKeepsNeitherTheLeaderNorTheFormerForecast)
+{
+    show({}, u"upgradePane"_s);
+    const auto& nodes = clusters->at(0).status()->snapshot->nodes;
+    window->upgradePane().startWizard();
+    UpgradeController& wizard = window->upgradePane().wizard()->controller();
+    for (const NodeRecord& node : nodes) {
+        run::RunView earlier;
+        earlier.method = ProcedureId{kUpgrade};
+        earlier.parameters = {{u"keep"_s, node.id.value}, {u"expected-outage"_s, u"9 s"_s}};
+        repeatChoices(wizard, earlier, clock.now());
+        ASSERT_EQ(wizard.method()->id, earlier.method);
+        EXPECT_EQ(wizard.parameter({.id = u"keep"_s}) == node.id.value, !node.last->self.leader);
+        EXPECT_EQ(wizard.parameter({.id = u"expected-outage"_s}), QString());
+    }
 }
 
 TEST_F(MajorUpgradeWindow, OverviewFinishes)

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/ErrorLine.h"
 #include "core/domain/HostName.h"
 #include "core/platform/described/action/Jobs.h"
 #include "core/platform/feature/Pulses.h"
@@ -65,6 +66,14 @@ TEST(JobStatus, AFailedPackageScriptIsQuoted)
         {});
     EXPECT_THAT(status.value().message.english().toStdString(),
                 testing::HasSubstr("Unknown modifier 'u!' … a"));
+}
+
+TEST(JobStatus, ACauseThatIsCutSaysSo)
+{
+    const QString line(350, u'x');
+    EXPECT_TRUE(errorLineIn(line).text.endsWith(u"x…"));
+    EXPECT_EQ(errorLineIn(u"short"_s).text, u"short"_s);
+    EXPECT_EQ(ssh::failureExcerpt(line, 2), line);
 }
 
 TEST(JobStatus, AMissingDependencyIsQuoted)

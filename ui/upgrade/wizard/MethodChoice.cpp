@@ -11,6 +11,18 @@
 #include <algorithm>
 
 namespace quorate::ui {
+namespace {
+
+/// A rehearsal counts only for a while, and after a return the kept node leads.
+bool isOutdated(UpgradeController& wizard, const QString& parameter, const QString& value)
+{
+    const NodeRecord* node = wizard.cluster().status()->snapshot->node(NodeId{value});
+    const bool leads = node != nullptr && node->last && node->last->self.leader;
+    return parameter == wizard.method()->resultFrom
+           || (parameter == wizard.method()->keptFrom && leads);
+}
+
+} // namespace
 
 void advanceToPlan(UpgradeController& wizard)
 {
@@ -114,7 +126,9 @@ void repeatChoices(UpgradeController& wizard, const run::RunView& earlier, TimeP
             wizard.chooseNodes(earlier.order);
         }
         for (const auto& [id, value] : earlier.parameters) {
-            wizard.setParameter(id, value);
+            if (!isOutdated(wizard, id, value)) {
+                wizard.setParameter(id, value);
+            }
         }
     }
     // A latest end that has passed is kept, so that the operator has to decide about it.

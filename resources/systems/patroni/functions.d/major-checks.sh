@@ -199,6 +199,14 @@ major_check_database() {
   fi
 }
 
+major_check_replica_lacks() {
+  tables=$(major_rows_everywhere "select 'the unlogged table ' || oid::regclass from pg_class
+    where relpersistence = 'u' and relkind = 'r' and pg_relation_size(oid) > 0") || exit
+  slots=$(major_logical_slots) || exit
+  major_object_to "$(printf '%s\n' "$tables" "${slots:+logical slots}" | grep .)" \
+    "If PostgreSQL $new fails its first start, the run stops and asks, because a return would lose"
+}
+
 major_check_commit_timestamps() {
   is_tracked=$(postgres_rows "select current_setting('track_commit_timestamp')") || exit
   [ "$is_tracked" = off ] || die "pg_upgrade forgets the commit times that track_commit_timestamp has recorded."

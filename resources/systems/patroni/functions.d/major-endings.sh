@@ -211,10 +211,18 @@ major_check_kept_data() {
   [ -n "$(major_control "$old_data" 'Database cluster state')" ] || die "$old_data has no data of PostgreSQL $old."
 }
 
+# The kept replica runs until after the opening, and only the primary knows whether that has come.
 major_check_writes_lost() {
+  major_locate_state
+  if major_is_marked lacking && ! major_is_marked opened; then
+    major_object_to "$(cat "$state/lacking")" "No client has reached the new version, so the rollback loses only"
+  fi
+  major_is_marked kept || not_applicable
+  major_read
   read -r _ since _ <"$state/kept"
-  die "Every write since $(date -u -d "@$since" '+%Y-%m-%d %H:%M:%S UTC') is lost, and unlogged tables will be empty." \
-    "Logical slots are lost, and subscriptions are disabled." \
+  lost="Every write since $(date -u -d "@$since" '+%Y-%m-%d %H:%M:%S UTC') is lost"
+  ! major_server_runs "$old_data" || lost="If clients have reached the new version, their writes are lost"
+  die "$lost, and unlogged tables will be empty. Logical slots are lost, and subscriptions are disabled." \
     "Later changes to Patroni's dynamic configuration and with ALTER SYSTEM are reverted." \
     "The upgraded data stays beside the data folder of each other node."
 }
@@ -255,11 +263,11 @@ major_prepare_export() (
   options="$options -c unix_socket_permissions=0700 -c default_transaction_read_only=on"
   echo 'local all all trust' | major_run tee "$1/export-hba.conf" >/dev/null
   major_run tee "$1/start-for-export" >/dev/null <<SCRIPT
-$new_bin/pg_ctl -s -D $1 -l $1/export.log -o '$options' start || exit
+$new_bin/pg_ctl -s -D $1 -l $1/export.log -o '$options' start || { tail $1/export.log; exit 1; }
 echo 'Export with: $new_bin/pg_dump -h $1 -p 5432 DATABASE'
 echo 'Then stop it with: $new_bin/pg_ctl -D $1 stop'
 SCRIPT
-  cleanup_task "$1" "$1 has the writes that the rollback has lost. To export them, run \
+  cleanup_task "$1" "$1 has the writes and unlogged rows that the rollback has lost. To export them, run \
 sh $1/start-for-export as PostgreSQL's user. Then delete the folder."
 )
 

@@ -265,11 +265,10 @@ major_start_new() {
 
 # FAILURE
 major_explain_no_return() {
-  advice="$1 No client has reached it. Correct this and retry."
-  ! grep -qs . "$state/differences" ||
-    advice="$1 No client has reached it. To accept that, rename $state/differences to \"accepted\", and retry."
-  [ -n "${all_kept_address-}" ] || die "$advice No replica is kept, so there is no rollback."
-  major_object_to "$(cat "$state/lacking")" "$advice Or roll back: the kept replica has every write, but lacks"
+  advice="No client has reached it. Correct this and retry"
+  ! grep -qs . "$state/differences" || advice="To accept that, rename $state/differences to \"accepted\" and retry"
+  [ -n "${all_kept_address-}" ] || die "$1 $advice. No replica is kept, so there is no rollback."
+  major_object_to "$(cat "$state/lacking")" "$1 $advice, or roll back and lose"
   die "$1"
 }
 
