@@ -85,7 +85,7 @@ select format('the owner or privileges of the %s %s', type, identity) || :'here'
     ) every (class, id, part, owner, acl, kind)
     left join pg_init_privs on (classoid, objoid, objsubid) = (class, id, part)
     where id >= 16384 or owner <> 10 or kind = 'd' or acl is not null
-      and not (:is_old and (acl = acldefault(kind::"char", owner) and initprivs is null or acl = initprivs) is true)
+      and not (:is_old and coalesce(acl = initprivs, kind in ('f', 'T', 'l') and acl = acldefault(kind::"char", owner)))
     offset 0) chosen, pg_identify_object(class, id, part);
 
 select 'the changes to ' || identity || :'here', ''
