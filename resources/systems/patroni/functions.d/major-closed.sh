@@ -61,7 +61,7 @@ major_ask() (
   shift
   session_options="-c default_transaction_read_only=off -c synchronous_commit=local -c client_min_messages=error"
   session_options="$session_options -c timezone=UTC -c lock_timeout=60s -c row_security=off"
-  postgres_exec_psql $((hours * 3600)) "$database" -v ON_ERROR_STOP=1 "$@" -f -
+  postgres_exec_psql $((hours * 3600)) "$database" "$@" -v ON_ERROR_STOP=1 -f -
 )
 
 # The new version's first start, on the real data or on the rehearsal's copy: DATA CONFIGURATION [OPTIONS].
