@@ -87,7 +87,7 @@ steps:
                 opens: fenced
                 title: Stop the primary
                 capture: can-return
-                pattern: 'has everything: (yes|no)$'
+                pattern: 'without asking: (yes|no)$'
                 expected: 3 s
                 limit: 60 min
               - {do: run, action: major-convert, phase: Upgrade, title: Run pg_upgrade, expected: 10 s, limit: 12 h}

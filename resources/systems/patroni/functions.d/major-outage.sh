@@ -136,9 +136,9 @@ major_stop_primary() {
     major_has_received "$kept_server" "$(major_control "$old_data" 'Latest checkpoint location')"
   major_examine_old
   if [ -n "$kept_server" ] && [ -z "$lacking" ]; then
-    echo "The kept replica has everything: yes"
+    echo "If the new version does not start, the run returns without asking: yes"
   else
-    echo "The kept replica has everything: no"
+    echo "If the new version does not start, the run returns without asking: no"
   fi
 }
 
