@@ -107,7 +107,8 @@ case_server() {
   lab load
   part weekly_patch
   part blind_monitor
-  expect_equal "the alerts" "$(alerts | cut -d ' ' -f 1 | xargs)" \
+  # The run's end raises two alerts at once, and only an alert and its own resolution have an order.
+  expect_equal "the alerts" "$(alerts | cut -d ' ' -f 1 | xargs | sed 's/resolved:refused run-ended/run-ended resolved:refused/')" \
     'refused run-started run-ended resolved:refused access resolved:access'
   expect_unharmed
 }
