@@ -74,6 +74,7 @@ case_forward() {
   configure -p work_mem=7MB
   sql "$primary" <<'SQL'
 alter system set maintenance_work_mem = '77MB';
+select from pg_reload_conf();
 create unlogged table scratch as select generate_series(1, 1000);
 create table parted (n int) partition by range (n);
 create table part partition of parted default;
@@ -128,7 +129,7 @@ exports_lost_writes() { # host
 
 returns_to_kept_replica() { # options…
   local host former=$primary
-  for host in $hosts; do ask "$host" "alter system set work_mem = '5${host}MB'"; done
+  for host in $hosts; do ask "$host" "alter system set work_mem = '5${host}MB'; select from pg_reload_conf()"; done
   upgrade ctl --param "keep=host-$kept" "$@"
   expect_kept
   sql "$primary" <<'SQL'
