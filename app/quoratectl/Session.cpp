@@ -230,6 +230,10 @@ void Session::connectReference(const QString& reference, std::function<void(cons
     const auto before = known(id.value);
     ClusterFile same = *file;
     same.environment = before && *before ? (*before)->file.environment : same.environment;
+    if (before && *before
+        && std::ranges::includes((*before)->file.excludedPackages, same.excludedPackages)) {
+        same.excludedPackages = (*before)->file.excludedPackages;
+    }
     if (before && *before && (*before)->file == same && !wantsConnect()) {
         use(id);
     } else {

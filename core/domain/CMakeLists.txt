@@ -8,6 +8,7 @@ quorate_library(NAME domain
     ClusterTraits.cpp
     Command.cpp
     Enums.cpp
+    Exclusions.cpp
     Figures.cpp
     Hooks.cpp
     KeptNode.cpp

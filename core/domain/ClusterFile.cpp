@@ -4,6 +4,7 @@
 #include "core/base/Json.h"
 #include "core/base/PlainFile.h"
 #include "core/base/TypedAddress.h"
+#include "core/domain/Exclusions.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/domain/TypedText.h"
 
@@ -103,6 +104,11 @@ void readSystem(JsonReader& in, ClusterFile& file)
     }
     file.sshConfig = in.stringOr("sshConfig", {});
     file.settings = readGivenSettings(in);
+    const auto excluded = checkedExclusions(in.strings("excludedPackages"));
+    if (!excluded) {
+        in.reject("excludedPackages", Text::tr("a list of package names or patterns"));
+    }
+    file.excludedPackages = excluded.value_or(QStringList());
 }
 
 std::optional<Error> readNodes(JsonReader& in, ClusterFile& file)

@@ -7,6 +7,7 @@
 #include "core/domain/Enums.h"
 
 #include <QByteArray>
+#include <QStringList>
 #include <QUrl>
 
 #include <optional>
@@ -50,6 +51,7 @@ struct ClusterFile {
     std::optional<PracticeSettings> practice{};
     Variables settings{}; ///< of its system definition, by id; only those that were given
     QString sshConfig{};  ///< replaces the user's; never taken from a file, since it runs commands
+    QStringList excludedPackages{}; ///< patterns that no plan installs; see Exclusions.h
     bool operator==(const ClusterFile&) const = default;
 
     /// Validation error naming field and cure. `folder` resolves relative paths. Refuses fields

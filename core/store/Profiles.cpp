@@ -55,6 +55,10 @@ QByteArray toText(const ClusterFile& file)
         object.insert(QStringLiteral("sshConfig"), file.sshConfig);
     }
     addSettings(object, file.settings);
+    if (!file.excludedPackages.isEmpty()) {
+        object.insert(QStringLiteral("excludedPackages"),
+                      QJsonArray::fromStringList(file.excludedPackages));
+    }
     if (file.practice) {
         QJsonObject practice{{QStringLiteral("speed"), file.practice->speed}};
         if (!file.practice->credentialsFile.isEmpty()) {

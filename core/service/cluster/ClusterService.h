@@ -166,6 +166,13 @@ public:
         Q_UNUSED(environment)
         return {};
     }
+    /// Replaces ClusterFile::excludedPackages with what `change` makes of the saved ones. Logged to
+    /// the activity. Validation "bad-pattern", or "not-offered" if the hosts have no packages.
+    [[nodiscard]] virtual Result<void>
+    changeExclusions(const std::function<QStringList(QStringList)>& /*change*/)
+    {
+        return fail(cancelledError());
+    }
     /// Saved, and logged to the activity. The name survives reconnecting. Validation "bad-name".
     [[nodiscard]] virtual Result<void> rename(const QString& name)
     {

@@ -58,6 +58,22 @@ TextList connectionChanges(const ClusterFile& before, const ClusterFile& after)
     return changes;
 }
 
+Result<void> logExclusions(const Context& context, const ClusterId& cluster,
+                           const QStringList& before, const QStringList& after)
+{
+    const auto logNew = [&](const Text& text, QStringList patterns, const QStringList& known) {
+        patterns.removeIf([&known](const QString& pattern) { return known.contains(pattern); });
+        return patterns.isEmpty()
+                   ? Result<void>()
+                   : context.store.log().addActivity(context.actor(), cluster,
+                                                     QStringLiteral("setting"),
+                                                     text.arg(patterns.join(QStringLiteral(", "))));
+    };
+    return logNew(Text::tr("Packages excluded: %1"), after, before).and_then([&] {
+        return logNew(Text::tr("Packages no longer excluded: %1"), before, after);
+    });
+}
+
 Result<void> checkEdit(const Context& context, const store::ClusterProfile& before,
                        const ClusterFile& after, bool isAtWork)
 {

@@ -2,6 +2,7 @@
 #include "core/service/connection/ClusterLink.h"
 
 #include "core/base/Log.h"
+#include "core/domain/Exclusions.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/quorum/LostSight.h"
 #include "core/service/change/Renaming.h"
@@ -170,8 +171,8 @@ void ClusterLink::adoptLeaseNamespace()
     Q_EMIT changed();
 }
 
-/// Another process may have changed the cluster's name, environment, read-only mode, trust or
-/// hosts.
+/// Another process may have changed the cluster's name, environment, read-only mode, exclusions,
+/// trust or hosts.
 void ClusterLink::adoptSettings()
 {
     const auto stored = m_context.store.clusters().profile(m_profile.id);
@@ -182,7 +183,9 @@ void ClusterLink::adoptSettings()
                                         ? m_profile.file.environment
                                         : stored->file.environment;
     if (environment != m_profile.file.environment || stored->readOnly != m_profile.readOnly
-        || stored->file.name != m_profile.file.name) {
+        || stored->file.name != m_profile.file.name
+        || stored->file.excludedPackages != m_profile.file.excludedPackages) {
+        m_profile.file.excludedPackages = stored->file.excludedPackages;
         m_profile.file.name = stored->file.name;
         m_profile.file.environment = environment;
         m_profile.readOnly = stored->readOnly;
@@ -233,6 +236,22 @@ Result<void> ClusterLink::setEnvironment(Environment environment)
             Text::tr("Environment changed from %1 to %2")
                 .arg(displayName(before), displayName(environment)));
     }
+    adoptSettings();
+    return kept;
+}
+
+Result<void> ClusterLink::changeExclusions(const std::function<QStringList(QStringList)>& change)
+{
+    if (!factsOf(m_profile.file.platform).hasDefinitions) {
+        return fail(ErrorKind::Validation, QStringLiteral("not-offered"),
+                    Text::tr("Packages can be excluded only on hosts that are managed over SSH"));
+    }
+    adoptSettings();
+    const QStringList before = m_profile.file.excludedPackages;
+    auto kept = checkedExclusions(change(before)).and_then([&](const QStringList& after) {
+        return changeProfile([&after](auto& stored) { stored.file.excludedPackages = after; })
+            .and_then([&] { return logExclusions(m_context, m_profile.id, before, after); });
+    });
     adoptSettings();
     return kept;
 }

@@ -58,6 +58,8 @@ public:
     changeProfile(const std::function<void(store::ClusterProfile&)>& change);
     [[nodiscard]] Result<void> setReadOnly(bool readOnly);
     [[nodiscard]] Result<void> setEnvironment(Environment environment);
+    [[nodiscard]] Result<void>
+    changeExclusions(const std::function<QStringList(QStringList)>& change);
     [[nodiscard]] Result<void> rename(const QString& name);
 
 Q_SIGNALS:

@@ -351,7 +351,18 @@ Result<void> ClusterRegistryImpl::keep(const ConnectFlow& flow, store::ClusterPr
             return kept;
         }
     }
-    if (auto kept = m_context.store.clusters().saveProfile(profile); !kept) {
+    // A file may add exclusions, but only the operator takes one away.
+    const QStringList excluded = m_context.store.clusters()
+                                     .profile(profile.id)
+                                     .value_or(store::ClusterProfile())
+                                     .file.excludedPackages;
+    QStringList& merged = profile.file.excludedPackages;
+    merged += excluded;
+    merged.sort();
+    merged.removeDuplicates();
+    if (auto kept = m_context.store.clusters().saveProfile(profile).and_then(
+            [&] { return logExclusions(m_context, profile.id, excluded, merged); });
+        !kept) {
         return kept;
     }
     if (const store::ClusterProfile* before = this->profile(profile.id)) {

@@ -67,6 +67,11 @@ public:
     {
         return m_link.setEnvironment(environment);
     }
+    [[nodiscard]] Result<void>
+    changeExclusions(const std::function<QStringList(QStringList)>& change) override
+    {
+        return m_link.changeExclusions(change);
+    }
     [[nodiscard]] Result<void> rename(const QString& name) override { return m_link.rename(name); }
     [[nodiscard]] Result<void> saveHosts(const std::vector<ClusterFileNode>& hosts) override
     {
