@@ -121,6 +121,8 @@ const std::vector<QStringList>& migrations()
         {runSummaryTable()},
         // 9: the sources of stored texts, for translation
         textSourceColumns(),
+        // 10: a cluster's own activity
+        {QStringLiteral("CREATE INDEX IF NOT EXISTS activity_cluster ON activity (cluster)")},
     };
     return steps;
 }
