@@ -5,6 +5,13 @@
 
 namespace quorate::ui {
 
+QString clusterLink(const ClusterId& cluster, const QString& target)
+{
+    return QStringLiteral("cluster:%1:%2").arg(cluster.value, target);
+}
+
+bool isPutAside(const QWidget& part) { return part.window()->property(kPutAsideProperty).toBool(); }
+
 void Pane::setCluster(service::ClusterService* cluster)
 {
     if (cluster == m_cluster) {

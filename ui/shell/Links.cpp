@@ -52,7 +52,7 @@ void Links::followLink(const QString& target)
     } else if (target == QLatin1String("cleanup")) {
         m_window.showCleanup();
     } else if (target.startsWith(QLatin1String("cluster:"))) {
-        m_window.showCluster(ClusterId{target.section(u':', 1)});
+        followLinkIn(ClusterId{target.section(u':', 1, 1)}, target.section(u':', 2));
     } else if (target == QLatin1String("obligations")) {
         openObligations();
     } else if (target.startsWith(QLatin1String("resume:"))) {
@@ -93,6 +93,19 @@ void Links::followLink(const QString& target)
         m_window.upgradePane().startMethod(ProcedureId{target.section(u':', 1, 1)}, nodes);
     } else {
         openPane(target);
+    }
+}
+
+void Links::followLinkIn(const ClusterId& cluster, const QString& target)
+{
+    if (m_context.clusters.service(cluster) == nullptr) {
+        return;
+    }
+    if (m_window.currentCluster() != cluster) {
+        m_window.showCluster(cluster);
+    }
+    if (!target.isEmpty()) {
+        followLink(target);
     }
 }
 

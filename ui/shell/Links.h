@@ -15,7 +15,8 @@ class Links final : public QObject {
 
 public:
     Links(const UiContext& context, MainWindow& window, ClusterActions& actions);
-    void followLink(const QString& target); ///< see Pane::linkChosen
+    void followLink(const QString& target);                             ///< see Pane::linkChosen
+    void followLinkIn(const ClusterId& cluster, const QString& target); ///< see clusterLink
     void openNeed(const service::Need& need);
     /// Opens a cluster file, kubeconfig, package or certificate, detected by content.
     void openFile(const QString& path);

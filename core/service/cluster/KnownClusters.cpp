@@ -172,15 +172,24 @@ Result<const ClusterProfile*> called(const std::vector<ClusterProfile>& known,
     return only;
 }
 
+DistinctNames::DistinctNames(ClusterRegistry& clusters)
+{
+    for (const ClusterId& id : clusters.clusters()) {
+        ++m_uses[clusters.isPolled(id) ? clusters.service(id)->status()->identity.name
+                                       : clusters.profile(id)->file.name];
+    }
+}
+
+QString DistinctNames::of(const ClusterIdentity& identity) const
+{
+    return m_uses.value(identity.name) > 1
+               ? QStringLiteral("%1, %2").arg(identity.name, identity.address)
+               : identity.name;
+}
+
 QString distinctName(ClusterRegistry& clusters, const ClusterIdentity& identity)
 {
-    int namesakes = 0;
-    for (const ClusterId& id : clusters.clusters()) {
-        const auto* service = clusters.service(id);
-        namesakes += service != nullptr && service->status()->identity.name == identity.name;
-    }
-    return namesakes > 1 ? QStringLiteral("%1, %2").arg(identity.name, identity.address)
-                         : identity.name;
+    return DistinctNames(clusters).of(identity);
 }
 
 } // namespace quorate::service

@@ -4,6 +4,8 @@
 #include "core/service/cluster/ClusterRegistry.h"
 #include "core/store/Store.h"
 
+#include <QHash>
+
 #include <vector>
 
 /// Tells clusters apart. Several clusters may share a name, an authority and even addresses, so a
@@ -36,7 +38,18 @@ reachedBy(const std::vector<store::ClusterProfile>& known, const ClusterFile& fi
 [[nodiscard]] Result<const store::ClusterProfile*>
 called(const std::vector<store::ClusterProfile>& known, const QString& reference);
 
-/// The name, with the address if another cluster has the same name.
+/// The names of all clusters as of now, for whoever names many of them. Starts no polling.
+class DistinctNames {
+public:
+    explicit DistinctNames(ClusterRegistry& clusters);
+    /// The name, with the address if another cluster has the same name.
+    [[nodiscard]] QString of(const ClusterIdentity& identity) const;
+
+private:
+    QHash<QString, int> m_uses;
+};
+
+/// One name of DistinctNames. It walks all clusters, so do not call it for each of them.
 [[nodiscard]] QString distinctName(ClusterRegistry& clusters, const ClusterIdentity& identity);
 
 /// Whether this is "SYSTEM@HOST", which names a cluster unless it has a name of its own.

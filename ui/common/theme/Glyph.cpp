@@ -32,6 +32,11 @@ constexpr std::array<GlyphInfo, kGlyphCount> kGlyphs{{
     {"flag", QT_TRANSLATE_NOOP("Glyph", "cleanup task")},
     {"star", QT_TRANSLATE_NOOP("Glyph", "leader")},
     {"activity", ""},
+    {"grid", ""},
+    {"download", ""},
+    {"run", ""},
+    {"shield", ""},
+    {"bars", ""},
     {"plus", QT_TRANSLATE_NOOP("Glyph", "add")},
     {"minus", QT_TRANSLATE_NOOP("Glyph", "remove")},
     {"pause", QT_TRANSLATE_NOOP("Glyph", "paused")},
@@ -65,7 +70,7 @@ QByteArray tintedDrawing(Glyph glyph, const QColor& color)
 bool turnsRound(Glyph glyph)
 {
     return glyph == Glyph::ChevronLeft || glyph == Glyph::ChevronRight || glyph == Glyph::ArrowRight
-           || glyph == Glyph::Play;
+           || glyph == Glyph::Play || glyph == Glyph::Run;
 }
 
 } // namespace

@@ -20,6 +20,11 @@ enum class Glyph {
     Flag,     ///< obligation
     Star,     ///< leader
     Activity,
+    Grid,
+    Download,
+    Run,
+    Shield,
+    Bars,
     Plus,
     Minus,
     Pause,
