@@ -3,9 +3,9 @@
 
 #include "core/base/Async.h"
 #include "core/procedure/Plan.h"
-#include "core/run/RunView.h"
 #include "core/service/change/Obstacle.h"
 #include "core/service/run/Answers.h"
+#include "core/service/run/RunList.h"
 
 #include <QObject>
 
@@ -19,9 +19,6 @@ struct Inheritance;
 namespace quorate::service {
 
 class TakeOvers;
-
-using RunSummaryPtr = std::shared_ptr<const run::RunSummary>;
-using RunViewPtr = std::shared_ptr<const run::RunView>;
 
 /// The process that drives a run picks up a command from another process within this time, or
 /// never. Our own choice: re-reading a 10 GB package before resuming takes about 20 s.
@@ -42,7 +39,18 @@ class RunService : public QObject {
 public:
     using QObject::QObject;
     ~RunService() override = default;
-    [[nodiscard]] virtual std::vector<RunSummaryPtr> runs() const = 0; ///< newest first
+    /// The runs that bear on the present, newest first: all unfinished ones, each cluster's newest,
+    /// and those that say what is left to clean up or out of service. For all others, use `find`.
+    [[nodiscard]] virtual std::vector<RunSummaryPtr> runs() const = 0;
+    /// Searches the runs of all clusters, removed ones too. `runsChanged` and `runChanged` say when
+    /// the answer may differ, also through another process.
+    [[nodiscard]] virtual Result<RunList> find(const run::RunQuery& query) const = 0;
+    /// Like `find`, without reading anything of the runs.
+    [[nodiscard]] virtual Result<std::vector<RunId>> idsOf(const run::RunQuery& query) const = 0;
+    /// The runs that have a `waitsFor`, newest first. Cheap enough for every change of a run or of
+    /// a cluster's status, which tells of a kept node.
+    [[nodiscard]] virtual std::vector<ListedRun> waiting() const = 0;
+    [[nodiscard]] virtual Result<std::vector<RunCluster>> clustersWithRuns() const = 0;
     /// Null if the run is unknown or unreadable; see problemOf. An ended run's journal is verified
     /// at the first call, so even a listed run may turn out to be unreadable.
     [[nodiscard]] virtual RunViewPtr view(const RunId& id) const = 0;
