@@ -32,7 +32,105 @@ HostPackage hostPackageFrom(const QString& line)
     return found;
 }
 
+/// In the order of FixSeverity.
+QStringList fixSeverityWords()
+{
+    return QStringLiteral(" low moderate important critical").split(u' ');
+}
+
+/// Amazon Linux says "medium", and Fedora's Bodhi "high" and "urgent".
+FixSeverity fixSeverityFrom(const QString& word)
+{
+    const QString lower = word.toLower();
+    const QStringList others = QStringLiteral(" low medium high urgent").split(u' ');
+    return FixSeverity(
+        std::max({fixSeverityWords().indexOf(lower), others.indexOf(lower), qsizetype(0)}));
+}
+
+std::optional<TimePoint> timeOnHost(const QString& seconds)
+{
+    const uint number = seconds.toUInt();
+    return number > 0 ? std::optional(TimePoint(Seconds(number))) : std::nullopt;
+}
+
+/// `line` is "NAME VERSION [partly] [@SECONDS]".
+void addInstalled(HostUpdates& host, const QString& line)
+{
+    const QStringList words = line.split(u' ');
+    host.installed[words.first()] = words.value(1);
+    if (words.value(2) == u"partly") {
+        host.unfinished.append(words.first());
+    } else if (const auto time = timeOnHost(words.value(2).mid(1))) {
+        host.installedAt[words.first()] = *time;
+    }
+}
+
+/// `fixes` are lines "PACKAGE VERSION ID SEVERITY", and `cves` lines "ID CVE".
+QMap<QString, Advisories> advisoriesFrom(QStringList fixes, const QStringList& cves)
+{
+    static const QRegularExpression fixForm(
+        QStringLiteral(R"(^(\S+) (\S+) ([\w.:+-]{1,100})(?: (\S*))?$)"));
+    static const QRegularExpression cveForm(QStringLiteral(R"(^(\S+) (CVE-\d{4}-\d{4,12})$)"));
+    QHash<QString, QStringList> cvesById;
+    for (const QString& line : cves) {
+        const QRegularExpressionMatch match = cveForm.match(line);
+        if (match.hasMatch() && !cvesById[match.captured(1)].contains(match.captured(2))) {
+            cvesById[match.captured(1)].append(match.captured(2));
+        }
+    }
+    QMap<QString, Advisories> byPackage;
+    fixes.removeDuplicates();
+    for (const QString& line : std::as_const(fixes)) {
+        if (const QRegularExpressionMatch match = fixForm.match(line); match.hasMatch()) {
+            byPackage[match.captured(1)].push_back({match.captured(3), match.captured(2),
+                                                    fixSeverityFrom(match.captured(4)),
+                                                    cvesById.value(match.captured(3))});
+        }
+    }
+    return byPackage;
+}
+
+/// `fault` is a line that shows that the list is incomplete; it may be empty.
+void addUpdateFacts(HostUpdates& host, const QMap<QString, QString>& facts, const QString& fault)
+{
+    const auto fact = [&facts](const char* key) { return facts.value(QLatin1String(key)); };
+    host.product = fact("product");
+    host.os = fact("os");
+    host.kernel = fact("kernel");
+    host.needsRestart = !fact("restart").isEmpty();
+    host.isFiltered = !fact("filtered").isEmpty();
+    if (facts.contains(QStringLiteral("reboot"))) {
+        host.rebootReason = fact("reboot");
+    }
+    host.indexedAt = timeOnHost(fact("indexed"));
+    host.readAt = timeOnHost(fact("now"));
+    host.bootedAt = timeOnHost(fact("booted"));
+    host.format = fact("format") == u"rpm" ? PackageFormat::Rpm : PackageFormat::Deb;
+    if (!fact("stale").isEmpty()) {
+        host.problem =
+            Text::tr("The package index could not be refreshed: %1").arg(hostOutput(fact("stale")));
+    } else if (!fault.isEmpty()) {
+        host.problem = Text::tr("The updates could not be listed: %1")
+                           .arg(hostOutput(fault.left(kUpdateFactMax)));
+    } else if (host.installed.isEmpty() && host.packages.empty()) {
+        host.problem = Text::tr("The host listed no packages");
+    }
+}
+
 } // namespace
+
+QString toString(FixSeverity severity) { return fixSeverityWords().at(int(severity)); }
+
+Advisories HostUpdates::advisoriesOf(const PackageUpdate& update) const
+{
+    Advisories some = update.isSecurity ? advisories.value(update.name) : Advisories();
+    std::erase_if(some, [&](const Advisory& one) {
+        return std::is_gt(comparePackageVersions(format, one.version, update.to))
+               || (update.from != u"-"
+                   && std::is_lteq(comparePackageVersions(format, one.version, update.from)));
+    });
+    return some;
+}
 
 PackageUpdates HostUpdates::withState(PackageUpdate::State state) const
 {
@@ -45,7 +143,11 @@ HostUpdates parseHostUpdates(const NodeId& node, const QString& output, bool has
 {
     HostUpdates host{.node = node};
     const QStringList states = updateStateWords();
-    const QMap<QString, QStringList*> lists{{QStringLiteral("unclassified"), &host.unclassified},
+    QStringList fixes;
+    QStringList cves;
+    const QMap<QString, QStringList*> lists{{QStringLiteral("advisory"), &fixes},
+                                            {QStringLiteral("cve"), &cves},
+                                            {QStringLiteral("unclassified"), &host.unclassified},
                                             {QStringLiteral("lifted"), &host.lifted},
                                             {QStringLiteral("behind"), &host.behind}};
     QMap<QString, QString> facts;
@@ -54,7 +156,7 @@ HostUpdates parseHostUpdates(const NodeId& node, const QString& output, bool has
         const QString key = line.section(u'=', 0, 0);
         const QString value = line.mid(key.size() + 1);
         if (key == u"installed") {
-            host.installed[value.section(u' ', 0, 0)] = value.section(u' ', 1, 1);
+            addInstalled(host, value);
         } else if (key == u"component") {
             host.packages.push_back(hostPackageFrom(value));
         } else if (key == u"tie" && !host.packages.empty()) {
@@ -76,27 +178,8 @@ HostUpdates parseHostUpdates(const NodeId& node, const QString& output, bool has
             fault = line;
         }
     }
-    const auto fact = [&facts](const char* key) { return facts.value(QLatin1String(key)); };
-    host.product = fact("product");
-    host.os = fact("os");
-    host.kernel = fact("kernel");
-    host.needsRestart = !fact("restart").isEmpty();
-    host.isFiltered = !fact("filtered").isEmpty();
-    if (facts.contains(QStringLiteral("reboot"))) {
-        host.rebootReason = fact("reboot");
-    }
-    if (const uint seconds = fact("indexed").toUInt(); seconds > 0) {
-        host.indexedAt = TimePoint(Seconds(seconds));
-    }
-    if (!fact("stale").isEmpty()) {
-        host.problem =
-            Text::tr("The package index could not be refreshed: %1").arg(hostOutput(fact("stale")));
-    } else if (!fault.isEmpty()) {
-        host.problem = Text::tr("The updates could not be listed: %1")
-                           .arg(hostOutput(fault.left(kUpdateFactMax)));
-    } else if (host.installed.isEmpty() && host.packages.empty()) {
-        host.problem = Text::tr("The host listed no packages");
-    }
+    addUpdateFacts(host, facts, fault);
+    host.advisories = advisoriesFrom(fixes, cves);
     return host;
 }
 

@@ -7,6 +7,7 @@
 #include "core/domain/Components.h"
 #include "core/domain/PackageVersion.h"
 
+#include <QHash>
 #include <QJsonArray>
 #include <QMap>
 
@@ -34,6 +35,26 @@ struct PackageUpdate {
 };
 using PackageUpdates = std::vector<PackageUpdate>;
 using UpdatesByNode = std::map<NodeId, PackageUpdates>;
+
+enum class FixSeverity : std::uint8_t { Unrated, Low, Moderate, Important, Critical };
+
+/// A security advisory about one package, from the host's own indexes. apt has none.
+struct Advisory {
+    QString id{};
+    QString version{}; ///< of the package, with the fix
+    FixSeverity severity = FixSeverity::Unrated;
+    QStringList cves{};
+    bool operator==(const Advisory&) const = default;
+};
+using Advisories = std::vector<Advisory>;
+
+/// When Quorate first saw an update of a package that is still not installed.
+struct PendingSince {
+    TimePoint update{};
+    std::optional<TimePoint> securityFix{};
+    std::optional<TimePoint> criticalFix{};
+    bool operator==(const PendingSince&) const = default;
+};
 
 /// The package of a component on one host.
 struct HostPackage {
@@ -66,13 +87,27 @@ struct HostUpdates {
     QMap<QString, QString> causes{};     ///< what blocks each blocked update, as far as it is known
     QStringList lifted{};                ///< packages whose hold, lock or exclude an upgrade lifts
     QStringList behind{};                ///< packages of the product that an upgrade cannot move
-    bool isFiltered = false; ///< the script has applied the operator's choice of updates
+    bool isFiltered = false;  ///< the script has applied the operator's choice of updates
+    QStringList unfinished{}; ///< packages whose installation was cut short
+
+    // Only UpgradeService::updates fills in the rest. The maps are by package.
+    PackageFormat format = PackageFormat::Deb;
+    std::optional<TimePoint> readAt{}; ///< by the host's clock, like the next two
+    std::optional<TimePoint> bootedAt{};
+    QHash<QString, TimePoint> installedAt{};
+    QMap<QString, Advisories> advisories{};
+    /// If the list is in doubt, this also has the packages that were pending before.
+    QMap<QString, PendingSince> pendingSince{};
     bool operator==(const HostUpdates&) const = default;
 
     [[nodiscard]] bool needsReboot() const { return rebootReason && !rebootReason->isEmpty(); }
     [[nodiscard]] PackageUpdates withState(PackageUpdate::State state) const;
+    /// Those that this update fixes, also through a version that it skips.
+    [[nodiscard]] Advisories advisoriesOf(const PackageUpdate& update) const;
 };
 using UpdateSurvey = std::vector<HostUpdates>;
+
+[[nodiscard]] QString toString(FixSeverity severity); ///< "critical"; empty if it is unrated
 
 /// Reads the output of `list_updates` or `list_versions` (resources/standard).
 [[nodiscard]] HostUpdates parseHostUpdates(const NodeId& node, const QString& output,
