@@ -10,6 +10,9 @@ quorate_library(NAME quoratectl
     commands/ChangeCommands.cpp
     commands/ClusterCommands.cpp
     commands/DefinitionCommands.cpp
+    commands/estate/AllClusters.cpp
+    commands/estate/InventoryCommand.cpp
+    commands/estate/ShareCommands.cpp
     commands/EvidenceCommands.cpp
     commands/ExchangeCommands.cpp
     commands/Follow.cpp
@@ -37,6 +40,7 @@ quorate_library(NAME quoratectl
     commands/RequestCommands.cpp
     commands/RunChoice.cpp
     commands/RunCommands.cpp
+    commands/RunListCommand.cpp
     commands/ServiceCommands.cpp
     commands/StartWork.cpp
     commands/StatusCommands.cpp
@@ -50,6 +54,8 @@ quorate_library(NAME quoratectl
     commands/team/OtherRunCommands.cpp
     commands/team/TakeOverCommands.cpp
     commands/TrustCommands.cpp
+    commands/updates/ExcludeCommand.cpp
+    commands/updates/PendingUpdates.cpp
     commands/updates/PlanOptions.cpp
     commands/updates/UpdatesCommand.cpp
     commands/UpgradeCommands.cpp

@@ -18,6 +18,11 @@ QString tenthsText(Millis duration)
     return QStringLiteral("%1 s").arg(std::chrono::duration<double>(duration).count(), 0, 'f', 1);
 }
 
+Text interruptionText(Millis duration)
+{
+    return duration < std::chrono::minutes(2) ? tenthsText(duration) : toDurationText(duration);
+}
+
 Text subjectOf(const ProbeRecord& probe)
 {
     QStringList sources;
@@ -96,8 +101,7 @@ Text verdictOn(const ProbeRecord& probe, bool hasGaps)
     }
     return (mayBeLonger(probe) ? Text::tr("%1; the longest interruption was at least %2")
                                : Text::tr("%1; the longest interruption was %2"))
-        .arg(verdict,
-             longest < std::chrono::minutes(2) ? tenthsText(longest) : toDurationText(longest));
+        .arg(verdict, interruptionText(longest));
 }
 
 } // namespace
@@ -145,6 +149,24 @@ Availability availabilityOf(const RunView& view, TimePoint now)
                  : Text(),
          hasGaps ? noDataReasonText(probe) : Text()});
     return out;
+}
+
+Text briefAvailability(const RunView& view, TimePoint now)
+{
+    const ProbeRecord& probe = view.probe;
+    if (probe.spans.empty()) {
+        return outageStart(view) && !view.createsCluster ? Text::tr("Planned outage") : Text();
+    }
+    if (!probe.spans.back().isServed) {
+        return Text::tr("Not served when last tested");
+    }
+    if (const Millis longest = probe.longestInterruption(); longest > Millis(0)) {
+        return (mayBeLonger(probe) ? Text::tr("Interrupted for at least %1")
+                                   : Text::tr("Interrupted for %1"))
+            .arg(interruptionText(longest));
+    }
+    return availabilityOf(view, now).unwatched > Millis(0) ? Text::tr("Served when tested")
+                                                           : Text::tr("Served");
 }
 
 QJsonValue availabilityJson(const RunView& view, TimePoint now)

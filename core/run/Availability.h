@@ -23,6 +23,8 @@ struct Availability {
 };
 
 [[nodiscard]] Availability availabilityOf(const RunView& view, TimePoint now);
+/// For a list: "Served", "Interrupted for 7.0 s". Empty if nothing is known.
+[[nodiscard]] Text briefAvailability(const RunView& view, TimePoint now);
 /// Null without a probe.
 [[nodiscard]] QJsonValue availabilityJson(const RunView& view, TimePoint now);
 

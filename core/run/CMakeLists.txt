@@ -37,6 +37,7 @@ quorate_library(NAME run
     Phases.cpp
     ProbeRecord.cpp
     Queries.cpp
+    RunFacts.cpp
     RunSecrets.cpp
     RunView.cpp
     SnapshotJson.cpp

@@ -21,6 +21,7 @@ struct RunQuery {
     std::optional<TimePoint> until{}; ///< started before this time
     ProcedureId procedure{};
     std::optional<procedure::Purpose> purpose{};
+    RunId rollsBack{}; ///< only the rollbacks of this run
     bool onlySucceeded = false;
     int offset = 0;
     std::optional<int> limit{};

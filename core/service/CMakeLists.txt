@@ -139,12 +139,25 @@ quorate_library(NAME service
     coordinator/RunServiceImpl.cpp
     coordinator/RunServiceImpl.h
     coordinator/StoppedRun.cpp
+    estate/AnsibleInventory.cpp
+    estate/ClusterExport.cpp
+    estate/ClusterFolder.cpp
+    estate/ClusterImport.cpp
+    estate/FileReview.cpp
+    estate/GroupHints.cpp
+    estate/MemberGroups.cpp
+    estate/Proposal.cpp
+    history/CurrentRuns.cpp
     history/ReportGlue.cpp
     history/RunBook.cpp
+    history/RunSearch.cpp
+    history/RunUpkeep.cpp
     plan/Admission.cpp
     plan/Estimates.cpp
     plan/HostNotices.cpp
+    plan/HostReadings.cpp
     plan/Patching.cpp
+    plan/PlanExclusions.cpp
     plan/PlanNow.cpp
     plan/Preflight.cpp
     plan/RepositoryUpgrade.cpp

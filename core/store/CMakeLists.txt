@@ -8,8 +8,10 @@ quorate_library(NAME store
     Migrations.cpp
     OpenActs.cpp
     Profiles.cpp
+    RunArchive.cpp
+    RunIndex.cpp
     Runs.cpp
     SharedSetting.cpp
     Sql.cpp
     Store.cpp
-  LINKS quorate::domain Qt6::Sql)
+  LINKS quorate::domain quorate::run Qt6::Sql)

@@ -53,6 +53,58 @@ QStringList textSourceColumns()
         QStringLiteral(
             "ALTER TABLE incidents ADD COLUMN planned_by_source TEXT NOT NULL DEFAULT ''")};
 }
+
+/// See RunIndex.h. `position` orders the runs, and a stale row lacks what only C++ can read.
+QStringList runIndexTable()
+{
+    QStringList statements{QStringLiteral(
+        "CREATE TABLE IF NOT EXISTS run_index (number INTEGER PRIMARY KEY, run TEXT NOT NULL "
+        "UNIQUE, cluster TEXT NOT NULL, title TEXT NOT NULL, plan_hash TEXT NOT NULL, "
+        "started_by TEXT NOT NULL, created_at INTEGER NOT NULL, ended INTEGER NOT NULL, "
+        "outcome TEXT NOT NULL, position INTEGER NOT NULL, started_at INTEGER NOT NULL, "
+        "revision INTEGER NOT NULL, is_stale INTEGER DEFAULT 1, is_current INTEGER DEFAULT 1, "
+        "is_compressed INTEGER DEFAULT 0, released_lease INTEGER DEFAULT 0, cluster_name TEXT, "
+        "environment TEXT, ticket TEXT, ticket_key TEXT, person_key TEXT, words TEXT, "
+        "procedure TEXT, purpose INTEGER, rolls_back TEXT, users TEXT, users_source TEXT)")};
+    for (const char* index :
+         {"position ON run_index (position, started_at)",
+          "cluster ON run_index (cluster, position, started_at)",
+          "started ON run_index (started_at)", "ticket ON run_index (ticket_key)",
+          "revision ON run_index (revision)", "stale ON run_index (number) WHERE is_stale",
+          "current ON run_index (number) WHERE is_current",
+          "unfinished ON run_index (cluster) WHERE NOT ended",
+          "loose ON run_index (number) WHERE ended AND NOT is_compressed",
+          "rollbacks ON run_index (number) WHERE rolls_back <> ''"}) {
+        statements.append(QStringLiteral("CREATE INDEX IF NOT EXISTS run_index_")
+                          + QLatin1String(index));
+    }
+    const QString next = QStringLiteral("(SELECT ifnull(max(revision), 0) + 1 FROM run_index)");
+    const QString copy = QStringLiteral(
+        "INSERT OR IGNORE INTO run_index (number, run, cluster, title, plan_hash, started_by, "
+        "created_at, ended, outcome, position, started_at, revision) SELECT number, id, cluster, "
+        "title, plan_hash, started_by, created_at, ended, outcome, number, created_at, %1 FROM "
+        "runs");
+    const QString outdate =
+        QStringLiteral("UPDATE run_index SET is_stale = 1, revision = %1").arg(next);
+    const QString trigger =
+        QStringLiteral("CREATE TRIGGER IF NOT EXISTS %1 AFTER %2 BEGIN %3 WHERE %4; END");
+    return statements
+           << copy.arg(1)
+           << trigger.arg(u"run_added", u"INSERT ON runs", copy.arg(next), u"id = NEW.id")
+           << trigger.arg(u"run_ended", u"UPDATE OF ended, outcome ON runs",
+                          outdate + QStringLiteral(", ended = NEW.ended, outcome = NEW.outcome"),
+                          u"run = NEW.id")
+           << trigger.arg(u"run_summed_up", u"INSERT ON run_summaries", outdate, u"run = NEW.run")
+           << trigger.arg(u"run_restored", u"INSERT ON obligations_restored", outdate,
+                          u"run = NEW.run");
+}
+
+QString compressedJournalTable()
+{
+    return QStringLiteral("CREATE TABLE IF NOT EXISTS compressed_journals (run TEXT PRIMARY KEY "
+                          "REFERENCES runs(id), records BLOB NOT NULL)");
+}
+
 /// Never edit a step that was released; add one. Times are milliseconds since 1970, UTC.
 const std::vector<QStringList>& migrations()
 {
@@ -123,6 +175,8 @@ const std::vector<QStringList>& migrations()
         textSourceColumns(),
         // 10: a cluster's own activity
         {QStringLiteral("CREATE INDEX IF NOT EXISTS activity_cluster ON activity (cluster)")},
+        // 11: an index of the runs, and the compressed journals of those that have ended
+        runIndexTable() << compressedJournalTable(),
     };
     return steps;
 }

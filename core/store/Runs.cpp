@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/store/Runs.h"
 
+#include "core/store/RunArchive.h"
+#include "core/store/RunIndex.h"
 #include "core/store/Sql.h"
 
 #include <QJsonArray>
@@ -40,7 +42,7 @@ RunRow rowOf(const QSqlQuery& query)
     return {.id = RunId{query.value(0).toString()},
             .cluster = ClusterId{query.value(1).toString()},
             .title = query.value(2).toString(),
-            .planYaml = query.value(3).toByteArray(),
+            .planYaml = RunArchive::plain(query.value(3).toByteArray()),
             .planHash = query.value(4).toString(),
             .startedBy = query.value(5).toString(),
             .createdAt = detail::toTime(query.value(6)),
@@ -50,7 +52,7 @@ RunRow rowOf(const QSqlQuery& query)
                 query.isNull(9) ? std::nullopt : std::optional(detail::toTime(query.value(9))),
             .restoredBy = query.value(10).toString(),
             .summary = query.value(11).toByteArray(),
-            .planSources = query.value(12).toByteArray()};
+            .planSources = RunArchive::plain(query.value(12).toByteArray())};
 }
 
 Error noSuchRun(const RunId& id)
@@ -107,8 +109,8 @@ Result<void> Runs::createRun(const RunRow& row)
                        "created_at, ended, outcome, plan_sources) "
                        "SELECT ?, (SELECT ifnull(max(number), 0) + 1 FROM runs), "
                        "?, ?, ?, ?, ?, ?, ?, ?, ? "
-                       "WHERE ? OR NOT EXISTS (SELECT 1 FROM runs WHERE cluster = ? AND ended = 0 "
-                       "AND (outcome IS 'scheduled') = (? IS 'scheduled'))"),
+                       "WHERE ? OR NOT EXISTS (SELECT 1 FROM run_index WHERE cluster = ? AND NOT "
+                       "ended AND (outcome IS 'scheduled') = (? IS 'scheduled'))"),
         {row.id.value, row.cluster.value, row.title, row.planYaml, row.planHash, row.startedBy,
          detail::toNumber(row.createdAt), row.ended, row.outcome, row.planSources, row.ended,
          row.cluster.value, row.outcome});
@@ -144,22 +146,9 @@ Result<void> Runs::setSummary(const RunId& id, const QByteArray& summary)
         {id.value, summary});
 }
 
-Result<std::vector<RunRow>> Runs::runs()
-{
-    QSqlDatabase connection = m_file.database();
-    static const QString statement =
-        QStringLiteral("SELECT %1 FROM %2 ORDER BY number DESC").arg(runColumns(), runTables());
-    auto query = m_file.statements().execute(connection, statement); // polled like activity()
-    if (!query) {
-        return fail(std::move(query).error());
-    }
-    std::vector<RunRow> list;
-    while ((*query)->next()) {
-        list.push_back(rowOf(**query));
-    }
-    (*query)->finish();
-    return list;
-}
+RunIndex Runs::index() { return RunIndex(m_file); }
+
+RunArchive Runs::archive() { return RunArchive(m_file); }
 
 Result<RunRow> Runs::run(const RunId& id)
 {
@@ -214,34 +203,37 @@ Result<void> Runs::append(const RunId& run, const std::vector<run::JournalRecord
 
 Result<std::vector<run::JournalRecord>> Runs::read(const RunId& run)
 {
-    QSqlDatabase connection = m_file.database();
-    auto query = detail::execute(
-        connection,
-        QStringLiteral("SELECT sequence, at, kind, payload, previous, hash FROM journal "
-                       "WHERE run = ? ORDER BY sequence"),
-        {run.value});
-    if (!query) {
-        return fail(std::move(query).error());
+    const auto stored = archive().records(run);
+    if (!stored) {
+        return fail(stored.error());
     }
     std::vector<run::JournalRecord> list;
-    while (query->next()) {
+    for (const StoredRecord& record : *stored) {
         QJsonParseError problem;
-        const auto payload = QJsonDocument::fromJson(query->value(3).toByteArray(), &problem);
+        const auto payload = QJsonDocument::fromJson(record.payload, &problem);
         if (problem.error != QJsonParseError::NoError || !payload.isObject()) {
             return fail(ErrorKind::Storage, QStringLiteral("journal-damaged"),
                         Text::tr("Cannot read record %1 in the journal of run %2")
-                            .arg(query->value(0).toLongLong())
+                            .arg(record.sequence)
                             .arg(run.value),
                         Text::tr("Restore the store from a backup"));
         }
-        list.push_back({.sequence = query->value(0).toLongLong(),
-                        .at = detail::toTime(query->value(1)),
-                        .kind = query->value(2).toString(),
+        list.push_back({.sequence = record.sequence,
+                        .at = TimePoint(Millis(record.at)),
+                        .kind = QString::fromUtf8(record.kind),
                         .payload = payload.object(),
-                        .previousHash = query->value(4).toByteArray(),
-                        .hash = query->value(5).toByteArray()});
+                        .previousHash = record.previous,
+                        .hash = record.hash});
     }
     return list;
+}
+
+Result<qint64> Runs::journalLength(const RunId& run)
+{
+    QSqlDatabase connection = m_file.database();
+    return detail::firstValue<qint64>(detail::execute(
+        connection, QStringLiteral("SELECT ifnull(max(sequence), 0) FROM journal WHERE run = ?"),
+        {run.value}));
 }
 
 Result<void> Runs::keepSecrets(const RunId& run, const QStringList& all)

@@ -6,11 +6,14 @@
 
 namespace quorate::store {
 
+class RunArchive;
+class RunIndex;
+
 struct RunRow {
     RunId id{};
     ClusterId cluster{};
     QString title{};
-    QByteArray planYaml{};
+    QByteArray planYaml{}; ///< empty if its compressed form is damaged
     QString planHash{};
     QString startedBy{};
     TimePoint createdAt{};
@@ -49,11 +52,14 @@ public:
     /// Records that the run's open obligations were restored by hand. The first record wins.
     [[nodiscard]] Result<void> setRestored(const RunId& id, const QString& actor);
     [[nodiscard]] Result<void> setSummary(const RunId& id, const QByteArray& summary);
-    [[nodiscard]] Result<std::vector<RunRow>> runs(); ///< newest first
+    [[nodiscard]] RunIndex index();     ///< for lists and searches
+    [[nodiscard]] RunArchive archive(); ///< compresses ended runs
     [[nodiscard]] Result<RunRow> run(const RunId& id);
     [[nodiscard]] Result<void> append(const RunId& run,
                                       const std::vector<run::JournalRecord>& records) override;
     [[nodiscard]] Result<std::vector<run::JournalRecord>> read(const RunId& run) override;
+    /// The number of records that an unfinished run has.
+    [[nodiscard]] Result<qint64> journalLength(const RunId& run);
     [[nodiscard]] Result<void> keepSecrets(const RunId& run, const QStringList& all) override;
     [[nodiscard]] Result<QStringList> secrets(const RunId& run) override;
 

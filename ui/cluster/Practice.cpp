@@ -145,9 +145,9 @@ std::vector<AttentionItem> practiceSuggestions(const UiContext& context,
     if (!status->practice || !status->assessment.leader || practiceFolderOf(cluster).isEmpty()) {
         return {};
     }
-    const bool hasUpgraded = std::ranges::any_of(context.runs.runs(), [&status](const auto& each) {
-        return each->cluster.id == status->identity.id && each->phase == run::RunPhase::Succeeded;
-    });
+    const auto succeeded = context.runs.idsOf(
+        {.clusters = std::vector{status->identity.id}, .onlySucceeded = true, .limit = 1});
+    const bool hasUpgraded = succeeded && !succeeded->empty();
     if (const QString version = hasUpgraded ? QString() : practiceVersionOffered(context, cluster);
         !version.isEmpty()) {
         return {{QStringLiteral("upgrade"), Glyph::Package, Tone::Accent,

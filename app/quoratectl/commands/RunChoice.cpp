@@ -1,10 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/commands/RunChoice.h"
 
+#include "app/quoratectl/commands/estate/AllClusters.h"
+#include "core/service/cluster/Environments.h"
+
+#include <QTimer>
+
 #include <algorithm>
 
 namespace quorate::ctl {
 namespace {
+
+constexpr std::chrono::seconds kLeasesLimit{5}; ///< our own choice; a request takes about 50 ms
 
 /// The last argument of `run override` is its check.
 QString runName(const Arguments& arguments)
@@ -33,35 +40,60 @@ Result<service::RunSummaryPtr> latestRun(const std::vector<service::RunSummaryPt
     return !open.empty() ? open.front() : runs.empty() ? service::RunSummaryPtr() : runs.front();
 }
 
+/// The connected clusters first.
+Result<std::vector<service::RunCluster>> clustersEverKnown(Session& session)
+{
+    const service::ClusterRegistry& registry = session.services().clusters();
+    std::vector<service::RunCluster> all;
+    for (const ClusterId& id : registry.clusters()) {
+        const ClusterFile& file = registry.profile(id)->file;
+        all.push_back({.id = id, .name = file.name, .environment = file.environment});
+    }
+    return session.services().runs().clustersWithRuns().map([&all](const auto& withRuns) {
+        std::ranges::copy_if(withRuns, std::back_inserter(all), &service::RunCluster::isRemoved);
+        return all;
+    });
+}
+
+/// Null if there is no such run, or if it is unfinished and cannot be read.
+Result<service::RunSummaryPtr> namedSummary(Session& session, const RunId& id)
+{
+    const service::RunService& runs = session.services().runs();
+    if (service::RunViewPtr view = runs.view(id)) {
+        return view;
+    }
+    const auto row = session.services().store().journal().run(id);
+    if (const auto problem = runs.problemOf(id); problem && row && row->ended) {
+        return fail(*problem);
+    }
+    return service::RunSummaryPtr();
+}
+
 /// Returns the named run, or else the latest, limited to the named cluster if any. Null if there is
 /// no readable run.
 Result<service::RunSummaryPtr> chosenSummary(Session& session)
 {
-    const auto cluster = session.namedCluster();
-    if (!cluster) {
-        return fail(cluster.error());
+    const auto chosen = chosenClusters(session);
+    if (!chosen) {
+        return fail(chosen.error());
     }
-    const auto isElsewhere = [&cluster](const service::RunSummaryPtr& view) {
-        return *cluster && view->cluster.id != **cluster;
-    };
-    std::vector<service::RunSummaryPtr> runs = session.services().runs().runs();
+    const std::vector<ClusterId> clusters = chosen->value_or(std::vector<ClusterId>());
     const QString name = runName(session.arguments());
     if (name.isEmpty()) {
-        std::erase_if(runs, isElsewhere);
+        std::vector<service::RunSummaryPtr> runs = session.services().runs().runs();
+        std::erase_if(runs, [&](const service::RunSummaryPtr& view) {
+            return *chosen && (clusters.empty() || view->cluster.id != clusters.front());
+        });
         return latestRun(runs);
     }
-    const auto named = std::ranges::find_if(
-        runs, [&name](const service::RunSummaryPtr& view) { return view->id.value == name; });
-    if (named == runs.end()) {
-        return service::RunSummaryPtr();
-    }
-    if (isElsewhere(*named)) {
+    auto named = namedSummary(session, RunId{name});
+    if (named && *named && *chosen && !std::ranges::contains(clusters, (*named)->cluster.id)) {
         return fail(
             ErrorKind::Precondition, QStringLiteral("other-cluster"),
             Text::tr("Run %1 belongs to a different cluster, %2").arg(name, (*named)->cluster.name),
             Text::tr("Specify that cluster, or omit --cluster"));
     }
-    return *named;
+    return named;
 }
 
 void endUnknownRun(Session& session)
@@ -79,6 +111,62 @@ void endUnknownRun(Session& session)
 }
 
 } // namespace
+
+Result<std::optional<std::vector<ClusterId>>> chosenClusters(Session& session)
+{
+    const auto connected = session.namedCluster();
+    const auto known = clustersEverKnown(session);
+    if (!known) {
+        return fail(known.error());
+    }
+    std::vector<Environment> environments;
+    for (const QString& word : session.arguments().values("--environment")) {
+        const auto environment = environmentNamed(word);
+        if (!environment) {
+            return fail(environment.error());
+        }
+        environments.push_back(*environment);
+    }
+    const QString reference = session.arguments().value("--cluster");
+    const auto isNamed = [&](const service::RunCluster& each) {
+        return connected.value_or(std::nullopt) == each.id
+               || (each.isRemoved && (each.name == reference || each.id.value == reference));
+    };
+    if (!connected
+        && (connected.error().code == u"several-clusters"
+            || std::ranges::none_of(*known, isNamed))) {
+        return fail(connected.error());
+    }
+    const bool namesOne = !connected || connected->has_value();
+    if (!namesOne && environments.empty()) {
+        return std::nullopt;
+    }
+    std::vector<ClusterId> chosen;
+    for (const service::RunCluster& each : *known) {
+        const bool isProduction = service::countsAsProduction(each.environment);
+        if ((!namesOne || isNamed(each))
+            && (environments.empty()
+                || std::ranges::contains(environments, isProduction ? Environment::Production
+                                                                    : each.environment))) {
+            chosen.push_back(each.id);
+        }
+    }
+    return chosen;
+}
+
+void afterLeases(Session& session, const std::vector<ClusterId>& clusters,
+                 std::function<void()> next)
+{
+    auto once = std::make_shared<bool>(false);
+    const auto go = [once, next = std::move(next)] {
+        if (!std::exchange(*once, true)) {
+            next();
+        }
+    };
+    deliver(session.services().runs().releaseLeftLeases(clusters), &session,
+            [go](const Result<int>&) { go(); });
+    QTimer::singleShot(kLeasesLimit, &session, go);
+}
 
 Result<service::RunViewPtr> chosenRun(Session& session)
 {

@@ -6,6 +6,7 @@
 #include "app/quoratectl/commands/Follow.h"
 #include "app/quoratectl/commands/JobLog.h"
 #include "app/quoratectl/commands/RunChoice.h"
+#include "app/quoratectl/commands/RunListCommand.h"
 #include "app/quoratectl/commands/team/OtherRunCommands.h"
 #include "core/run/Availability.h"
 #include "core/run/Machine.h"
@@ -13,14 +14,11 @@
 #include "core/service/rollback/Rollback.h"
 
 #include <QDateTime>
-#include <QTimer>
 
 #include <algorithm>
 
 namespace quorate::ctl {
 namespace {
-
-constexpr std::chrono::seconds kLeasesLimit{5}; ///< our own choice; a request takes about 50 ms
 
 const run::CommandOffer* offerOf(const run::RunView& view, run::RunCommand command)
 {
@@ -76,19 +74,12 @@ void sayAsked(Session& session, const RunId& id, const Text& sentence)
     sayDone(session, id, QStringLiteral("asked"), sentence);
 }
 
-/// Releases leases left by a killed program, then calls `next`. A lease can outlive its run. The
-/// wait is limited so that a listing stays quick.
-void afterLeases(Session& session, std::function<void()> next)
+/// Only the cluster of the chosen run may be contacted for that.
+void afterLeaseOfRun(Session& session, std::function<void()> next)
 {
-    auto once = std::make_shared<bool>(false);
-    const auto go = [once, next = std::move(next)] {
-        if (!std::exchange(*once, true)) {
-            next();
-        }
-    };
-    deliver(session.services().runs().releaseLeftLeases(), &session,
-            [go](const Result<int>&) { go(); });
-    QTimer::singleShot(kLeasesLimit, &session, go);
+    const service::RunViewPtr view = chosenRun(session).value_or(nullptr);
+    afterLeases(session, view ? std::vector{view->cluster.id} : std::vector<ClusterId>(),
+                std::move(next));
 }
 
 /// Connects first if access options were given: without a keychain, their credentials are not
@@ -100,56 +91,6 @@ void withAccess(Session& session, std::function<void()> next)
     } else {
         next();
     }
-}
-
-void sayRuns(Session& session, const std::vector<FoundRun>& others)
-{
-    QJsonArray list;
-    std::vector<TextList> rows;
-    for (const service::RunSummaryPtr& view : session.services().runs().runs()) {
-        list.append(summaryOf(*view));
-        rows.push_back(
-            {view->id.value, view->cluster.name, view->result(),
-             QStringLiteral("%1/%2").arg(view->stepNumber).arg(view->stepCount),
-             view->startedAt && !view->scheduledFor ? toIso(*view->startedAt) : QStringLiteral("-"),
-             Text::join({view->title, view->quorumNotice}, " · ")});
-    }
-    for (const FoundRun& other : others) {
-        if (session.services().runs().view(other.run->id())) {
-            continue; // ours, but discarded or being taken over
-        }
-        const run::RunView view = other.run->view(other.cluster->status()->identity);
-        list.append(summaryOf(*other.run, view.cluster));
-        rows.push_back({view.id.value, view.cluster.name, other.run->stateText(),
-                        QStringLiteral("%1/%2").arg(view.stepNumber).arg(view.stepCount),
-                        view.startedAt ? toIso(*view.startedAt) : QStringLiteral("-"),
-                        other.run->headline()});
-    }
-    for (const ClusterId& cluster : session.services().clusters().clusters()) {
-        for (const RunId& id : session.services().runs().damagedRuns(cluster)) {
-            const QString name =
-                session.services().clusters().service(cluster)->status()->identity.name;
-            const auto problem = session.services().runs().problemOf(id);
-            const Text why =
-                Text::tr("%1. To abandon the run: quoratectl run cancel %2")
-                    .arg(problem ? problem->message : Text::tr("The run cannot be read"), id.value);
-            list.append(QJsonObject{{QStringLiteral("id"), id.value},
-                                    {QStringLiteral("cluster"), cluster.value},
-                                    {QStringLiteral("clusterName"), name},
-                                    {QStringLiteral("phase"), QStringLiteral("damaged")},
-                                    {QStringLiteral("sentence"), why.english()}});
-            rows.push_back({id.value, name, Text::tr("Damaged"), QStringLiteral("-"),
-                            QStringLiteral("-"), why});
-        }
-    }
-    if (session.arguments().json()) {
-        printJson({{QStringLiteral("runs"), list}});
-    } else {
-        printTable({Text::tr("RUN"), Text::tr("CLUSTER"), Text::tr("STATE"), Text::tr("STEP"),
-                    Text::tr("STARTED"), Text::tr("TITLE")},
-                   rows);
-    }
-    session.end(kDone);
 }
 
 void printRunSteps(const run::RunView& view)
@@ -289,17 +230,13 @@ void giveCommand(Session& session, run::RunCommand command)
 
 void listRuns(Session& session)
 {
-    withAccess(session, [&session] {
-        afterLeases(session, [&session] {
-            withOtherRuns(session, std::bind_front(sayRuns, std::ref(session)));
-        });
-    });
+    withAccess(session, [&session] { sayRunList(session); });
 }
 
 void showRun(Session& session)
 {
     withAccess(session, [&session] {
-        afterLeases(session, [&session] {
+        afterLeaseOfRun(session, [&session] {
             withChosenRun(
                 session, [&session] { sayRun(session); },
                 std::bind_front(showOtherRun, std::ref(session)));
@@ -310,7 +247,7 @@ void showRun(Session& session)
 void giveWithAccess(Session& session, run::RunCommand command)
 {
     withAccess(session, [&session, command] {
-        afterLeases(session, [&session, command] {
+        afterLeaseOfRun(session, [&session, command] {
             withChosenRun(
                 session, [&session, command] { giveCommand(session, command); },
                 std::bind_front(refuseOtherRun, std::ref(session)));
@@ -444,7 +381,8 @@ Commands runCommands()
     const OptionSpec stepOption{
         "--step", "STEP", Text::tr("act only if the run is at this step, as numbered by run show")};
     return {
-        {"run list", "", Text::tr("List the runs"), {}, inSession(listRuns)},
+        {"run list", "", Text::tr("List the runs of all clusters, removed ones too"),
+         runListOptions(), inSession(listRuns)},
         {"run show", "[RUN]", Text::tr("Show a run, step by step"), {}, inSession(showRun)},
         {"run resume",
          "[RUN]",

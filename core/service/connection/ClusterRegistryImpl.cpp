@@ -11,6 +11,8 @@
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/cluster/Systems.h"
 #include "core/service/connection/ClusterServiceImpl.h"
+#include "core/service/shared/Sharers.h"
+#include "core/store/RunIndex.h"
 
 #include <QPointer>
 
@@ -211,6 +213,7 @@ void ClusterRegistryImpl::onFlowEnded(ConnectFlow& flow, const ConnectRequest& r
         profile.file = flow.connected().file;
     }
     profile.id = before ? before->id : freeId(m_profiles, profile);
+    profile.file.id = {};
     outcome->cluster = profile.id;
     const systems::DefinitionPtr& system = flow.connected().definition;
     profile.readOnly =
@@ -238,6 +241,12 @@ void ClusterRegistryImpl::onFlowEnded(ConnectFlow& flow, const ConnectRequest& r
         !kept) {
         out.resolve(fail(std::move(kept).error()));
         return;
+    }
+    // Other clusters must ask this one until they know that it shares none of their hosts.
+    for (const HostReport& host : outcome->hosts) {
+        if (host.result && *host.result) {
+            rememberMachine(m_context, profile.id, **host.result);
+        }
     }
     const bool isNew = !before;
     if (isNew) {
@@ -430,9 +439,8 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
     if (found == m_profiles.end()) {
         return {};
     }
-    if (std::ranges::any_of( // also a scheduled run, which is not active yet
-            m_context.store.journal().runs().value_or(std::vector<store::RunRow>()),
-            [&id](const store::RunRow& row) { return row.cluster == id && !row.ended; })) {
+    const auto unfinished = m_context.store.journal().index().unfinished(id);
+    if (unfinished && !unfinished->empty()) { // also a scheduled run, which is not active yet
         return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
                     Text::tr("This cluster has an unfinished run"),
                     Text::tr("Wait for the run to finish, or cancel it"));

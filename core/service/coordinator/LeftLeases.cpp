@@ -6,6 +6,8 @@
 
 #include <QPointer>
 
+#include <algorithm>
+
 namespace quorate::service {
 
 namespace {
@@ -34,13 +36,20 @@ Async<bool> releaseIfOf(const QString& owner, ClusterService& service)
 
 } // namespace
 
+void LeftLeases::markReleased(const RunId& id)
+{
+    m_released.insert(id);
+    static_cast<void>(m_context.store.journal().index().setLeaseReleased(id)); // or others ask
+}
+
 /// A lease cannot outlast its run by more than platform::kLeaseLife.
 bool LeftLeases::mayHaveLeftLease(const Entry& entry) const
 {
     const bool ended = entry.row.ended && entry.summary() && entry.summary()->endedAt;
     return ended && m_context.clock->now() - *entry.summary()->endedAt < platform::kLeaseLife
-           && !m_released.contains(entry.row.id) && !m_askedForLease.contains(entry.row.id)
-           && !m_book.isOurs(entry.row.id) && !m_book.isDrivenElsewhere(entry.row.id);
+           && !entry.hasReleasedLease && !m_released.contains(entry.row.id)
+           && !m_askedForLease.contains(entry.row.id) && !m_book.isOurs(entry.row.id)
+           && !m_book.isDrivenElsewhere(entry.row.id);
 }
 
 /// A cluster that fails to respond is retried on the next call.
@@ -55,7 +64,7 @@ void LeftLeases::askForLeftLease(const Entry& entry, ClusterService& service)
             [this, id](const Result<bool>& released) {
                 m_askedForLease.erase(id);
                 if (released) {
-                    m_released.insert(id);
+                    markReleased(id);
                     m_leasesGivenBack += *released ? 1 : 0;
                 }
                 tellLeases();
@@ -74,11 +83,13 @@ void LeftLeases::tellLeases()
 }
 
 /// A caller also waits for requests that are already in flight.
-Async<int> LeftLeases::release()
+Async<int> LeftLeases::release(const std::vector<ClusterId>& clusters)
 {
     for (const Entry& entry : m_book.entries()) {
-        ClusterService* service = m_registry.service(entry.row.cluster);
-        if (service && mayHaveLeftLease(entry)) {
+        if (!mayHaveLeftLease(entry) || !std::ranges::contains(clusters, entry.row.cluster)) {
+            continue;
+        }
+        if (ClusterService* service = m_registry.service(entry.row.cluster)) {
             askForLeftLease(entry, *service);
         }
     }

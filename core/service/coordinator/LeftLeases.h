@@ -16,8 +16,9 @@ public:
         , m_registry(registry)
         , m_book(book)
     {}
-    [[nodiscard]] Async<int> release(); ///< resolves to the number released
-    void markReleased(const RunId& id) { m_released.insert(id); }
+    /// Resolves to the number released.
+    [[nodiscard]] Async<int> release(const std::vector<ClusterId>& clusters);
+    void markReleased(const RunId& id); ///< so that no process signs in to ask
 
 private:
     using Entry = RunBook::Entry;

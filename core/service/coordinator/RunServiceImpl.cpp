@@ -26,6 +26,8 @@ namespace {
 constexpr Millis kCommandsInterval{
     500}; ///< poll interval for commands from other processes; our own choice
 constexpr Millis kElsewhereInterval = Seconds(2); ///< same as the node poll interval
+/// A run and a few older ones, for those who use only short commands.
+constexpr int kCompressedAtEnd = 4;
 
 Error unreadableElsewhere(const RunId& id)
 {
@@ -127,8 +129,11 @@ RunServiceImpl::RunServiceImpl(Context& context, ClusterRegistryImpl& registry, 
     m_elsewhere.setTimerType(Qt::VeryCoarseTimer);
     connect(&m_commands, &QTimer::timeout, this, &RunServiceImpl::takeCommands);
     connect(&m_elsewhere, &QTimer::timeout, this, [this] {
-        static_cast<void>(m_leases.release());
+        std::vector<ClusterId> polled = m_registry.clusters();
+        std::erase_if(polled, [this](const ClusterId& id) { return !m_registry.isPolled(id); });
+        static_cast<void>(m_leases.release(polled));
         m_book.lookElsewhere();
+        m_upkeep.proceed();
     });
     connect(&registry, &ClusterRegistry::statusChanged, this, &RunServiceImpl::endReplacedRuns);
     m_book.reload();
@@ -209,6 +214,8 @@ void RunServiceImpl::onRunnerChanged(const RunId& id)
         static_cast<void>(m_context.store.log().addActivity(
             entry->row.startedBy, entry->row.cluster, QStringLiteral("run"),
             activityLine(*entry->view, startText(*entry->view))));
+        log::warnIfFailed(m_context.store.journal().index().setStart(
+            id, entry->view->startedAt.value_or(m_context.clock->now())));
     }
     if (run::isEnded(entry->view->phase) && !endedBefore) {
         const QString outcome = run::toString(entry->view->phase);
@@ -239,6 +246,7 @@ void RunServiceImpl::onRunnerEnded(const RunId& id)
         m_leases.markReleased(id);
     }
     forget(id);
+    m_upkeep.compress(kCompressedAtEnd);
     Q_EMIT runsChanged();
 }
 
@@ -266,7 +274,11 @@ Result<RunId> RunServiceImpl::begin(const RunId& id, const StartRequest& request
         return fail(std::move(driven).error());
     }
     Result<void> started = m_context.store.journal().createRun(row);
-    m_book.entries().insert(m_book.entries().begin(), {row, {}});
+    m_book.entries().insert(m_book.entries().begin(),
+                            Entry{{.row = row,
+                                   .clusterName = request.plan.cluster.name,
+                                   .environment = request.plan.cluster.environment,
+                                   .ticket = request.plan.ticket}});
     if (started) {
         started = (*driven)->runner->start(request.acceptedWarnings, row.startedBy,
                                            request.overrides, request.knownWarnings,

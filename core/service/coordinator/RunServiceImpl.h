@@ -3,6 +3,8 @@
 
 #include "core/service/coordinator/LeftLeases.h"
 #include "core/service/coordinator/RunAdmission.h"
+#include "core/service/history/RunSearch.h"
+#include "core/service/history/RunUpkeep.h"
 #include "core/service/runner/Runner.h"
 #include "core/service/takeover/TakeOvers.h"
 
@@ -24,6 +26,19 @@ public:
     ~RunServiceImpl() override;
 
     [[nodiscard]] std::vector<RunSummaryPtr> runs() const override { return m_book.runs(); }
+    [[nodiscard]] Result<RunList> find(const run::RunQuery& query) const override
+    {
+        return m_search.find(query);
+    }
+    [[nodiscard]] Result<std::vector<RunId>> idsOf(const run::RunQuery& query) const override
+    {
+        return m_search.idsOf(query);
+    }
+    [[nodiscard]] std::vector<ListedRun> waiting() const override { return m_search.waiting(); }
+    [[nodiscard]] Result<std::vector<RunCluster>> clustersWithRuns() const override
+    {
+        return m_search.clusters();
+    }
     [[nodiscard]] RunViewPtr view(const RunId& id) const override { return m_book.view(id); }
     [[nodiscard]] std::optional<procedure::Plan> planOf(const RunId& id) const override
     {
@@ -63,7 +78,10 @@ public:
     {
         return m_book.confirmRestored(id);
     }
-    [[nodiscard]] Async<int> releaseLeftLeases() override { return m_leases.release(); }
+    [[nodiscard]] Async<int> releaseLeftLeases(const std::vector<ClusterId>& clusters) override
+    {
+        return m_leases.release(clusters);
+    }
     [[nodiscard]] std::optional<Error> problemOf(const RunId& id) const override
     {
         return m_book.problemOf(id);
@@ -123,6 +141,8 @@ private:
     std::map<RunId, Driven> m_driven;
     std::map<RunId, std::vector<qint64>> m_asked; ///< store numbers of forwarded commands
     RunBook m_book;
+    RunSearch m_search{m_context, m_registry, m_book};
+    RunUpkeep m_upkeep{m_context, m_pool, m_book};
     RunAdmission m_admission;
     LeftLeases m_leases;
     TakeOvers m_takeOvers;

@@ -45,9 +45,9 @@ Async<bool> endRunReplacedBy(const RunBook& book, const procedure::Plan& plan, c
     if (auto asked = end(*stopped); !asked) {
         return ready<bool>(fail(std::move(asked).error()));
     }
-    return andThen(whenReleased(book, *stopped), [&book](bool) {
+    return andThen(whenReleased(book, *stopped), [&book, cluster = plan.cluster.id](bool) {
         const Resolver<bool> out;
-        deliver(book.service().releaseLeftLeases(), &book.service(),
+        deliver(book.service().releaseLeftLeases({cluster}), &book.service(),
                 [out](const Result<int>&) { out.resolve(true); });
         return out.future();
     });

@@ -9,6 +9,7 @@
 #include "core/run/RunSecrets.h"
 #include "core/run/SnapshotJson.h"
 #include "core/service/ProcessLock.h"
+#include "core/service/history/CurrentRuns.h"
 #include "core/service/history/ReportGlue.h"
 #include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/run/RunEffects.h"
@@ -19,6 +20,8 @@
 #include <QUuid>
 
 #include <algorithm>
+#include <limits>
+#include <ranges>
 
 namespace quorate::service {
 
@@ -100,14 +103,23 @@ RunSummaryPtr storedSummary(const store::RunRow& row)
     return fits ? std::make_shared<const run::RunSummary>(*std::move(read)) : nullptr;
 }
 
-/// Keeps the run in the lists, so that an older one does not pass for the newest.
-RunSummaryPtr damagedSummary(store::Store& store, const store::RunRow& row, const Error& problem)
+RunBook::Entry entryFrom(store::IndexedRun stored)
 {
+    RunBook::Entry entry{std::move(stored)};
+    entry.stored = withRestored(entry.row, storedSummary(entry.row));
+    return entry;
+}
+
+/// Keeps the run in the lists, so that an older one does not pass for the newest.
+RunSummaryPtr damagedSummary(store::Store& store, const store::IndexedRun& stored,
+                             const Error& problem)
+{
+    const store::RunRow& row = stored.row;
     auto summary = std::make_shared<run::RunSummary>();
     const auto profile = store.clusters().profile(row.cluster);
+    const QString former = stored.clusterName.isEmpty() ? row.cluster.value : stored.clusterName;
     summary->id = row.id;
-    summary->cluster = {.id = row.cluster,
-                        .name = profile ? profile->file.name : row.cluster.value};
+    summary->cluster = {.id = row.cluster, .name = profile ? profile->file.name : former};
     summary->title = row.title;
     summary->startedBy = row.startedBy;
     summary->startedAt = row.createdAt;
@@ -121,6 +133,24 @@ RunSummaryPtr damagedSummary(store::Store& store, const store::RunRow& row, cons
 run::RunPhase outcomeOf(run::RunPhase last)
 {
     return last == run::RunPhase::Ready ? run::RunPhase::Failed : last;
+}
+
+/// A scheduled run is newer than the runs that began while it waited.
+std::vector<RunSummaryPtr> summariesInOrder(const std::vector<RunBook::Entry>& entries)
+{
+    std::vector<RunSummaryPtr> list;
+    const std::vector<RunSummaryPtr> rollbacks = rollbacksIn(entries);
+    for (const RunBook::Entry& entry : entries) {
+        if (entry.summary()) {
+            auto overtaken = list.end();
+            while (overtaken != list.begin() && entry.row.createdAt < overtaken[-1]->startedAt
+                   && overtaken[-1]->startedAt < entry.summary()->startedAt) {
+                --overtaken;
+            }
+            list.insert(overtaken, withRollbacks(rollbacks, entry.summary()));
+        }
+    }
+    return list;
 }
 
 } // namespace
@@ -140,8 +170,17 @@ Error unknownRun(const RunId& id)
 
 Result<procedure::Plan> RunBook::storedPlan(const store::RunRow& row) const
 {
-    return procedure::planFromYaml(row.planYaml, row.id.value).map([&](procedure::Plan plan) {
-        procedure::applyTextSources(plan, QJsonDocument::fromJson(row.planSources).object());
+    const auto whole = m_context.store.journal().run(row.id);
+    if (!whole) {
+        return fail(whole.error());
+    }
+    if (whole->planYaml.isEmpty()) {
+        return fail(ErrorKind::Storage, QStringLiteral("journal-damaged"),
+                    Text::tr("The stored plan of run %1 is damaged").arg(row.id.value),
+                    Text::tr("Restore the store from a backup"));
+    }
+    return procedure::planFromYaml(whole->planYaml, row.id.value).map([&](procedure::Plan plan) {
+        procedure::applyTextSources(plan, QJsonDocument::fromJson(whole->planSources).object());
         return withWork(std::move(plan));
     });
 }
@@ -171,48 +210,125 @@ RunViewPtr shownView(const store::RunRow& row, const RunViewPtr& view)
 
 void RunBook::reload()
 {
-    auto rows = m_context.store.journal().runs();
-    if (!rows) {
-        log::warning(rows.error());
+    const bool hasChanged = takeChanges();
+    std::ranges::for_each(m_entries, std::bind_front(&RunBook::update, this));
+    if (!hasChanged) {
         return;
     }
-    std::vector<Entry> entries;
-    for (store::RunRow& row : *rows) {
-        const auto known = std::ranges::find(m_entries, row.id, &Entry::id);
-        const bool isKnown = known != m_entries.end();
-        const bool settled = isKnown && (known->row.ended || (known->view && isOurs(row.id)));
-        Entry entry = settled ? *known : Entry{.row = {}, .view = {}, .stored = storedSummary(row)};
-        entry.row = std::move(row);
-        if (!settled && !entry.stored) {
-            // Check the lock first: a driver writes its last record before it unlocks.
-            entry.drivenElsewhere = !entry.row.ended && isDrivenElsewhere(entry.id());
-            readJournal(entry);
-        }
+    if (takeChanges()) { // what `update` has written
+        std::ranges::for_each(m_entries, std::bind_front(&RunBook::update, this));
+    }
+    retireSettled();
+}
+
+/// Reads the rows if any has changed, and keeps what is known of their journals.
+bool RunBook::takeChanges()
+{
+    store::RunIndex index = m_context.store.journal().index();
+    const auto revision = index.revision();
+    if (revision && *revision == m_revision) {
+        return false;
+    }
+    auto rows = revision.and_then([&](qint64) {
+        return index.current(m_revision.value_or(std::numeric_limits<qint64>::max()));
+    });
+    if (!rows) {
+        log::warning(rows.error());
+        return false;
+    }
+    m_revision = *revision;
+    m_rollbacks.reset();
+    for (Entry& entry : std::exchange(m_entries, {})) {
+        m_opened.insert_or_assign(RunId(entry.id()), std::move(entry));
+    }
+    for (store::IndexedRun& stored : *rows) {
+        const auto known = m_opened.extract(stored.row.id);
+        // The view of a run that another process has ended is outdated.
+        const bool isKept =
+            known && (known.mapped().row.ended || !stored.row.ended || isOurs(stored.row.id));
+        Entry entry = isKept ? std::move(known.mapped()) : entryFrom(stored);
+        static_cast<store::IndexedRun&>(entry) = std::move(stored);
         entry.view = withRestored(entry.row, entry.view);
         entry.stored = withRestored(entry.row, entry.stored);
-        if (entry.problem && !entry.row.ended && (!isKnown || known->problem != entry.problem)) {
-            log::warning(*entry.problem);
+        if (entry.isCurrent) {
+            m_entries.push_back(std::move(entry));
+        } else if (isKept) {
+            m_opened.emplace(RunId(entry.id()), std::move(entry));
         }
-        endIfAbandoned(entry);
-        entries.push_back(std::move(entry));
     }
-    m_entries = std::move(entries);
+    for (auto& [id, entry] : m_opened) {
+        entry.isCurrent = false;
+    }
+    return true;
+}
+
+void RunBook::update(Entry& entry)
+{
+    if (entry.stored || entry.isRead || (entry.view && isOurs(entry.id()))) {
+        return;
+    }
+    const std::optional<Error> before = entry.problem;
+    // Check the lock first: a driver writes its last record before it unlocks.
+    entry.drivenElsewhere = !entry.row.ended && isDrivenElsewhere(entry.id());
+    readJournal(entry);
+    if (entry.problem && !entry.row.ended && entry.problem != before) {
+        log::warning(*entry.problem);
+    }
+    endIfAbandoned(entry);
+}
+
+/// Makes the next start, and each look at the current runs, independent of how many are stored.
+void RunBook::retireSettled()
+{
+    std::map<ClusterId, std::vector<Entry>> ended;
+    for (const Entry& entry : m_entries) {
+        if (entry.row.ended && entry.summary() && !isOurs(entry.id())) {
+            ended[entry.row.cluster].push_back(entry);
+        }
+    }
+    store::RunIndex index = m_context.store.journal().index();
+    std::set<RunId> retired;
+    for (const auto& [cluster, entries] : ended) {
+        const std::set<RunId> current = currentRuns(summariesInOrder(entries));
+        std::vector<RunId> settled;
+        for (const Entry& entry : entries | std::views::drop(1)) { // the first is for wasGivenUp
+            if (!current.contains(entry.id())) {
+                settled.push_back(entry.id());
+            }
+        }
+        if (!settled.empty()
+            && index.retire(cluster, settled, m_revision.value_or(0)).value_or(false)) {
+            retired.insert(settled.begin(), settled.end());
+        }
+    }
+    for (Entry& entry : m_entries) {
+        entry.isCurrent = !retired.contains(entry.id());
+        if (!entry.isCurrent && (entry.view || entry.problem)) {
+            m_opened.insert_or_assign(entry.id(), entry);
+        }
+    }
+    std::erase_if(m_entries, [](const Entry& entry) { return !entry.isCurrent; });
+    m_entries.shrink_to_fit();
 }
 
 void RunBook::readJournal(Entry& entry) const
 {
-    const Result<RunViewPtr> read = viewFromJournal(entry.row, entry.drivenElsewhere);
+    const Result<RunViewPtr> read = viewFromJournal(entry);
     entry.view = withRestored(entry.row, read.value_or(nullptr));
     entry.problem = read ? std::nullopt : std::optional(read.error());
-    entry.stored = !read && entry.row.ended
-                       ? damagedSummary(m_context.store, entry.row, read.error())
-                       : nullptr;
+    entry.stored =
+        !read && entry.row.ended ? damagedSummary(m_context.store, entry, read.error()) : nullptr;
+    entry.isRead = entry.row.ended;
+    if (entry.isRead) {
+        entry.replayed.reset();
+    }
     const QByteArray summary =
         read && run::isEnded((*read)->phase)
             ? QJsonDocument(run::summaryToJson(**read)).toJson(QJsonDocument::Compact)
             : QByteArray();
     if (summary != entry.row.summary) { // if this fails, the next start is only slower
         static_cast<void>(m_context.store.journal().setSummary(entry.id(), summary));
+        entry.row.summary = summary;
     }
 }
 
@@ -231,33 +347,49 @@ void RunBook::endIfAbandoned(Entry& entry)
     }
 }
 
-Result<RunViewPtr> RunBook::viewFromJournal(const store::RunRow& row, bool drivenElsewhere) const
+/// A waiting run is looked at every few seconds, and its journal rarely grows.
+Result<void> RunBook::replay(Entry& entry) const
 {
-    const Text name = Text::tr("run %1").arg(row.id.value);
-    const auto plan = storedPlan(row);
-    const auto records = m_journal.read(row.id);
+    if (entry.replayed && !entry.row.ended
+        && m_context.store.journal().journalLength(entry.id()).value_or(-1)
+               == entry.replayed->length) {
+        return {};
+    }
+    const auto known = std::exchange(entry.replayed, nullptr);
+    auto plan = known ? Result<procedure::Plan>(known->plan) : storedPlan(entry.row);
+    const auto records = m_journal.read(entry.id());
     if (!plan || !records) {
-        return fail((plan ? records.error() : plan.error()).withContext(name));
+        return fail(plan ? records.error() : plan.error());
     }
-    auto state = m_replays.replay(*plan, row.id, *records);
-    if (!state) {
-        return fail(std::move(state).error().withContext(name));
+    return m_replays.replay(*plan, entry.id(), *records).map([&](run::RunState state) {
+        entry.replayed = std::make_shared<const Replayed>(
+            Replayed{*std::move(plan), std::move(state), std::ssize(*records)});
+    });
+}
+
+Result<RunViewPtr> RunBook::viewFromJournal(Entry& entry) const
+{
+    const store::RunRow& row = entry.row;
+    if (auto read = replay(entry); !read) {
+        return fail(std::move(read).error().withContext(Text::tr("run %1").arg(row.id.value)));
     }
-    if (row.ended && run::toString(outcomeOf(state->phase)) != row.outcome) {
+    const procedure::Plan& plan = entry.replayed->plan;
+    run::RunState state = entry.replayed->state;
+    if (row.ended && run::toString(outcomeOf(state.phase)) != row.outcome) {
         return fail(
             ErrorKind::Storage, QStringLiteral("journal-broken"),
             Text::tr("The journal of run %1 does not record how the run ended").arg(row.id.value),
             Text::tr("Restore the store from a backup"));
     }
     const TimePoint now = m_context.clock->now();
-    if (!run::isEnded(state->phase) && !drivenElsewhere) {
-        *state = run::step(*plan, *std::move(state),
-                           {.at = now, .body = run::event::Interrupted{}, .memory = {}})
-                     .state;
+    if (!run::isEnded(state.phase) && !entry.drivenElsewhere) {
+        state = run::step(plan, std::move(state),
+                          {.at = now, .body = run::event::Interrupted{}, .memory = {}})
+                    .state;
     }
-    auto view = std::make_shared<run::RunView>(run::viewOf(*plan, *state, now));
+    auto view = std::make_shared<run::RunView>(run::viewOf(plan, state, now));
     view->planHash = row.planHash;
-    run::RunSecrets secrets(m_journal, *plan, *state);
+    run::RunSecrets secrets(m_journal, plan, state);
     return secrets.load().map([&] {
         secrets.revealIn(*view);
         return RunViewPtr(view);
@@ -286,40 +418,85 @@ std::unique_ptr<QLockFile> RunBook::lockOf(const RunId& id) const
     return processLock(lockPath(id));
 }
 
-RunBook::Entry* RunBook::entryOf(const RunId& id) const
+RunBook::Entry* RunBook::knownEntry(const RunId& id) const
 {
-    const auto found = std::ranges::find(m_entries, id, &Entry::id);
-    if (found == m_entries.end()) {
-        return nullptr;
+    if (const auto found = std::ranges::find(m_entries, id, &Entry::id); found != m_entries.end()) {
+        return &*found;
     }
-    if (found->stored && !found->problem) {
-        readJournal(*found);
-    }
-    return &*found;
+    const auto opened = m_opened.find(id);
+    return opened != m_opened.end() ? &opened->second : nullptr;
 }
 
-std::vector<RunSummaryPtr> RunBook::runs() const
+RunBook::Entry* RunBook::entryOf(const RunId& id) const
 {
-    std::vector<RunSummaryPtr> list;
-    const std::vector<RunSummaryPtr> rollbacks = rollbacksIn(m_entries);
-    for (const Entry& entry : m_entries) {
-        if (entry.summary()) {
-            // A scheduled run is newer than the runs that began while it waited.
-            auto overtaken = list.end();
-            while (overtaken != list.begin() && entry.row.createdAt < overtaken[-1]->startedAt
-                   && overtaken[-1]->startedAt < entry.summary()->startedAt) {
-                --overtaken;
-            }
-            list.insert(overtaken, withRollbacks(rollbacks, entry.summary()));
+    Entry* entry = knownEntry(id);
+    if (entry == nullptr) {
+        auto stored = m_context.store.journal().index().run(id).value_or(std::nullopt);
+        if (!stored || !stored->row.ended) { // the next reload finds a new run
+            return nullptr;
+        }
+        entry = &m_opened.emplace(id, Entry{*std::move(stored)}).first->second;
+    }
+    if (entry->row.ended && !entry->view && !entry->problem) {
+        readJournal(*entry);
+    }
+    return entry;
+}
+
+RunBook::Entry RunBook::listedEntry(const store::IndexedRun& stored) const
+{
+    const Entry* known = knownEntry(stored.row.id);
+    Entry entry = known != nullptr ? *known : entryFrom(stored);
+    entry.ticket = stored.ticket;
+    entry.users = stored.users;
+    if (entry.summary() || entry.problem) {
+        return entry;
+    }
+    if (const Entry* opened = entry.row.ended ? entryOf(entry.id()) : nullptr) {
+        return *opened;
+    }
+    entry.drivenElsewhere = isDrivenElsewhere(entry.id());
+    readJournal(entry);
+    return entry;
+}
+
+RunSummaryPtr RunBook::listedSummary(const Entry& entry) const
+{
+    return entry.summary() ? withRollbacks(rollbacksOf(entry), entry.summary())
+                           : damagedSummary(m_context.store, entry,
+                                            entry.problem.value_or(unknownRun(entry.id())));
+}
+
+/// Oldest first. Those of a current run are current too.
+std::vector<RunSummaryPtr> RunBook::rollbacksOf(const Entry& entry) const
+{
+    if (!m_rollbacks && !entry.isCurrent) {
+        const auto rows = m_context.store.journal().index().rollbacks();
+        m_rollbacks.emplace();
+        for (const store::IndexedRun& each : rows.value_or(std::vector<store::IndexedRun>())) {
+            m_rollbacks->insert(m_rollbacks->begin(), entryFrom(each));
         }
     }
-    return list;
+    std::vector<RunSummaryPtr> found;
+    const auto add = [&](const RunSummaryPtr& each) {
+        if (each && each->rollsBack == entry.id()
+            && !std::ranges::contains(found, each->id, &run::RunSummary::id)) {
+            found.push_back(each);
+        }
+    };
+    if (!entry.isCurrent) {
+        std::ranges::for_each(*m_rollbacks, add, &Entry::summary);
+    }
+    std::ranges::for_each(m_entries | std::views::reverse, add, &Entry::summary);
+    return found;
 }
+
+std::vector<RunSummaryPtr> RunBook::runs() const { return summariesInOrder(m_entries); }
 
 RunViewPtr RunBook::view(const RunId& id) const
 {
     const Entry* found = entryOf(id);
-    return found == nullptr ? RunViewPtr() : withRollbacks(rollbacksIn(m_entries), found->view);
+    return found == nullptr ? RunViewPtr() : withRollbacks(rollbacksOf(*found), found->view);
 }
 
 std::optional<procedure::Plan> RunBook::planOf(const RunId& id) const
@@ -339,25 +516,24 @@ std::optional<RunId> RunBook::activeRun(const ClusterId& cluster) const
 }
 
 /// Another process may have begun the run since it was last read.
-bool RunBook::isScheduled(const store::RunRow& row) const
+bool RunBook::isScheduled(const store::IndexedRun& stored) const
 {
-    const Entry* known = entryOf(row.id);
+    const Entry* known = knownEntry(stored.row.id);
     RunViewPtr seen = known != nullptr ? known->view : nullptr;
-    if (known == nullptr || (seen && seen->scheduledFor && !isOurs(row.id))) {
-        seen = viewFromJournal(row, true).value_or(nullptr);
+    if (known == nullptr || (seen && seen->scheduledFor && !isOurs(stored.row.id))) {
+        Entry fresh = known != nullptr ? *known : Entry{stored};
+        fresh.drivenElsewhere = true;
+        seen = viewFromJournal(fresh).value_or(nullptr);
     }
     return seen && seen->scheduledFor;
 }
 
 std::optional<RunId> RunBook::activeInStore(const ClusterId& cluster) const
 {
-    const auto rows = m_context.store.journal().runs();
-    if (!rows) {
-        return std::nullopt;
-    }
-    for (const store::RunRow& row : *rows) {
-        if (row.cluster == cluster && !row.ended && !isScheduled(row)) {
-            return row.id;
+    const auto rows = m_context.store.journal().index().unfinished(cluster);
+    for (const store::IndexedRun& each : rows.value_or(std::vector<store::IndexedRun>())) {
+        if (!isScheduled(each)) {
+            return each.row.id;
         }
     }
     return std::nullopt;
@@ -374,7 +550,7 @@ Result<void> RunBook::commandUnreadable(Entry& entry, run::RunCommand command)
     if (done) {
         entry.row.ended = true;
         entry.row.outcome = outcome;
-        entry.stored = damagedSummary(m_context.store, entry.row, *entry.problem);
+        entry.stored = damagedSummary(m_context.store, entry, *entry.problem);
         done = m_context.store.log().addActivity(
             m_context.actor(), entry.row.cluster, QStringLiteral("run"),
             Text::tr("Run %1 was abandoned: %2").arg(entry.row.id.value, entry.problem->message));
@@ -436,17 +612,21 @@ Result<void> RunBook::confirmRestored(const RunId& id)
 void RunBook::lookElsewhere()
 {
     const std::vector<Entry> before = m_entries;
+    const std::optional<qint64> revision = m_revision;
     reload();
-    const bool sameRuns =
-        std::ranges::equal(before, m_entries, [](const Entry& left, const Entry& right) {
-            return left.row.id == right.row.id && left.isDamaged() == right.isDamaged();
-        });
-    for (const Entry& entry : m_entries) {
-        const auto old = std::ranges::find(before, entry.row.id, &Entry::id);
-        if (old != before.end() && old->summary() != entry.summary()
-            && !(old->view && entry.view && *old->view == *entry.view)) {
-            Q_EMIT m_service.runChanged(entry.row.id);
+    bool sameRuns = revision == m_revision;
+    std::vector<RunId> changed; // slots may reload the entries
+    for (const Entry& old : before) {
+        const Entry* now = knownEntry(old.id());
+        sameRuns = sameRuns && now != nullptr && now->isDamaged() == old.isDamaged();
+        if (now == nullptr ? !old.row.ended
+                           : old.summary() != now->summary()
+                                 && !(old.view && now->view && *old.view == *now->view)) {
+            changed.push_back(old.id());
         }
+    }
+    for (const RunId& id : changed) {
+        Q_EMIT m_service.runChanged(id);
     }
     if (!sameRuns) {
         Q_EMIT m_service.runsChanged();
@@ -489,12 +669,12 @@ Result<ReportInput> RunBook::reportOfOne(const RunId& id) const
     if (!plan || !records) {
         return fail(plan ? records.error() : plan.error());
     }
-    const RunViewPtr proved = entry->row.restoredAt
-                                  ? viewFromJournal(entry->row, false).value_or(entry->view)
-                                  : entry->view;
+    Entry unconfirmed = *entry;
+    const RunViewPtr proved =
+        entry->row.restoredAt ? viewFromJournal(unconfirmed).value_or(entry->view) : entry->view;
     return ReportInput{.row = entry->row,
                        .plan = *std::move(plan),
-                       .view = *withRollbacks(rollbacksIn(m_entries), proved),
+                       .view = *withRollbacks(rollbacksOf(*entry), proved),
                        .journal = *std::move(records)};
 }
 
@@ -505,10 +685,10 @@ Result<ReportInput> RunBook::reportOf(const RunId& id) const
         return input;
     }
     std::vector<RunId> story{input->view.rollsBack.value.isEmpty() ? id : input->view.rollsBack};
-    for (const RunSummaryPtr& rollback : rollbacksIn(m_entries)) {
-        if (rollback->rollsBack == story.front()) {
-            story.push_back(rollback->id);
-        }
+    // The run that was rolled back may be a colleague's, of which nothing is stored here.
+    const Entry first{{.row = {.id = story.front()}, .isCurrent = false}};
+    for (const RunSummaryPtr& rollback : rollbacksOf(first)) {
+        story.push_back(rollback->id);
     }
     std::erase(story, id);
     for (const RunId& other : story) {

@@ -4,6 +4,7 @@
 #include "core/procedure/Duration.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/run/Replay.h"
+#include "core/store/RunIndex.h"
 
 #include <algorithm>
 
@@ -40,24 +41,23 @@ procedure::Estimates estimatesFor(store::Runs& runs, const ClusterId& cluster,
                                   const procedure::Procedure& procedure)
 {
     Timings timings;
-    int used = 0;
-    for (const store::RunRow& row : runs.runs().value_or(std::vector<store::RunRow>())) {
-        if (used == kEstimatedRunsMax || row.cluster != cluster
-            || !row.planYaml.contains(procedure.id.value.toUtf8())
-            || row.outcome != run::toString(run::RunPhase::Succeeded)) {
-            continue;
-        }
-        const auto plan = procedure::planFromYaml(row.planYaml, row.id.value);
-        if (!plan || plan->procedure != procedure.id) {
+    const auto latest = runs.index().ids({.clusters = std::vector{cluster},
+                                          .procedure = procedure.id,
+                                          .onlySucceeded = true,
+                                          .limit = kEstimatedRunsMax});
+    for (const RunId& id : latest.value_or(std::vector<RunId>())) {
+        const auto plan = runs.run(id).and_then([](const store::RunRow& row) {
+            return procedure::planFromYaml(row.planYaml, row.id.value);
+        });
+        if (!plan) {
             continue;
         }
         const auto state =
-            runs.read(row.id).and_then([&](const std::vector<run::JournalRecord>& records) {
-                return run::replay(*plan, row.id, records);
+            runs.read(id).and_then([&](const std::vector<run::JournalRecord>& records) {
+                return run::replay(*plan, id, records);
             });
         if (state) {
             addTimings(run::planOf(*plan, *state), *state, timings);
-            ++used;
         }
     }
     procedure::Estimates estimates;

@@ -39,10 +39,9 @@ Result<procedure::Procedure> recoveryProcedure(const Recovery& of, const Procedu
 
 bool hasBeenRestored(const RunService& runs, const ClusterId& cluster)
 {
-    return std::ranges::any_of(runs.runs(), [&](const RunSummaryPtr& run) {
-        const auto plan = run->cluster.id == cluster ? runs.planOf(run->id) : std::nullopt;
-        return plan && plan->purpose == procedure::Purpose::Restore;
-    });
+    const auto restores = runs.idsOf(
+        {.clusters = std::vector{cluster}, .purpose = procedure::Purpose::Restore, .limit = 1});
+    return restores && !restores->empty();
 }
 
 QString backupTimeText(const product::Backup& backup)
@@ -88,7 +87,7 @@ Result<QStringList> unaccountedHosts(const ClusterSnapshot& snapshot, const QStr
         if (off.contains(node.id.value)) {
             continue;
         }
-        if (node.cannotBeAsked()) {
+        if (node.isUnknown()) {
             return fail(*node.error);
         }
         isAnyLeft = isAnyLeft || node.isReachable();

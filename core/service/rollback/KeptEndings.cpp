@@ -21,9 +21,13 @@ Result<PlanRequest> endingRequest(const RunService& runs, const UpgradeService& 
     PlanRequest request;
     request.cluster = cluster.id;
     request.procedure = ending == procedure::WorkKind::Finish ? keeping->finish : keeping->rollback;
-    for (const RunSummaryPtr& each : runs.runs()) {
-        const RunViewPtr view = each->cluster.id == cluster.id ? runs.view(each->id) : nullptr;
-        if (view && view->method == keeping->id && hasReachedNoReturn(*view)) {
+    const auto upgraded =
+        runs.idsOf({.clusters = std::vector{cluster.id}, .procedure = keeping->id});
+    if (!upgraded) {
+        return fail(upgraded.error());
+    }
+    for (const RunId& id : *upgraded) {
+        if (const RunViewPtr view = runs.view(id); view && hasReachedNoReturn(*view)) {
             request.rollsBack =
                 ending == procedure::WorkKind::RollBack && !view->isRolledBack ? view->id : RunId();
             request.ticket = runs.planOf(view->id).value_or(procedure::Plan()).ticket;

@@ -29,30 +29,27 @@ RunViewPtr upgradeRevertedBy(const RunService& runs, const procedure::Plan& roll
         return runs.view(rollback.rollsBack);
     }
     const procedure::Work work = workOf(rollback);
-    for (const RunSummaryPtr& each : runs.runs()) {
-        RunViewPtr view = each->cluster.id == rollback.cluster.id ? runs.view(each->id) : nullptr;
-        if (view && view->work.kind == WorkKind::Upgrade && view->work.component == work.component
-            && view->work.from.contains(work.to)) {
-            return view;
-        }
-    }
-    return nullptr;
+    return newestRun(runs, rollback.cluster.id, {}, [&work](const run::RunView& each) {
+        return each.work.kind == WorkKind::Upgrade && each.work.component == work.component
+               && each.work.from.contains(work.to);
+    });
 }
 
 } // namespace
 
-std::vector<RunViewPtr> runsSince(const RunService& runs, const run::RunView& run)
+RunViewPtr newestRun(const RunService& runs, const ClusterId& cluster, const RunId& since,
+                     const std::function<bool(const run::RunView&)>& fits)
 {
-    std::vector<RunViewPtr> newer;
-    for (const RunSummaryPtr& each : runs.runs()) {
-        if (each->id == run.id) {
+    const auto ids = runs.idsOf({.clusters = std::vector{cluster}});
+    for (const RunId& id : ids.value_or(std::vector<RunId>())) {
+        if (id == since) {
             break;
         }
-        if (RunViewPtr view = each->cluster.id == run.cluster.id ? runs.view(each->id) : nullptr) {
-            newer.push_back(std::move(view));
+        if (RunViewPtr view = runs.view(id); view && fits(*view)) {
+            return view;
         }
     }
-    return newer;
+    return nullptr;
 }
 
 std::optional<Error> laterWorkRefusal(const RunService& runs, const run::RunView& upgrade)
@@ -60,21 +57,22 @@ std::optional<Error> laterWorkRefusal(const RunService& runs, const run::RunView
     if (upgrade.work.isMajor) { // nothing is restored: the kept node takes over, while there is one
         return std::nullopt;
     }
-    for (const RunViewPtr& newer : runsSince(runs, upgrade)) {
-        const bool isMajor = hasMovedData(*newer);
-        if (newer->isRolledBack
-            || !(isMajor || hasReplacedVersion(runs, *newer, upgrade.work.component))) {
-            continue;
-        }
-        return makeError(
-            ErrorKind::Precondition, QStringLiteral("newer-upgrade"),
-            Text::tr("Run %1 has upgraded the cluster since then").arg(newer->id.value),
-            isMajor ? Text::tr("A rollback would restore the configuration from before that major "
-                               "upgrade. Install the former version yourself, and keep today's "
-                               "configuration")
-                    : Text::tr("Roll back that run instead"));
+    const RunViewPtr newer =
+        newestRun(runs, upgrade.cluster.id, upgrade.id, [&](const run::RunView& each) {
+            return !each.isRolledBack
+                   && (hasMovedData(each)
+                       || hasReplacedVersion(runs, each, upgrade.work.component));
+        });
+    if (!newer) {
+        return std::nullopt;
     }
-    return std::nullopt;
+    return makeError(ErrorKind::Precondition, QStringLiteral("newer-upgrade"),
+                     Text::tr("Run %1 has upgraded the cluster since then").arg(newer->id.value),
+                     hasMovedData(*newer)
+                         ? Text::tr("A rollback would restore the configuration from before that "
+                                    "major upgrade. Install the former version yourself, and keep "
+                                    "today's configuration")
+                         : Text::tr("Roll back that run instead"));
 }
 
 std::optional<Error> laterWorkRefusal(const RunService& runs, const procedure::Plan& plan)

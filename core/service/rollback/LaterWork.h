@@ -5,8 +5,11 @@
 
 namespace quorate::service {
 
-/// The readable runs on its cluster that are newer than this one, the newest first.
-[[nodiscard]] std::vector<RunViewPtr> runsSince(const RunService& runs, const run::RunView& run);
+/// The cluster's newest readable run that fits, or null. Opens one run at a time, and stops at
+/// `since`, which may be empty.
+[[nodiscard]] RunViewPtr newestRun(const RunService& runs, const ClusterId& cluster,
+                                   const RunId& since,
+                                   const std::function<bool(const run::RunView&)>& fits);
 
 /// Precondition "newer-upgrade" if a later run has changed what a rollback of `upgrade` restores.
 [[nodiscard]] std::optional<Error> laterWorkRefusal(const RunService& runs,

@@ -60,8 +60,13 @@ Result<std::vector<NodeId>> nodesToRollBack(const RunService& runs, const proced
     if (auto refusal = laterWorkRefusal(runs, view)) {
         return fail(*std::move(refusal));
     }
-    for (const RunViewPtr& newer : runsSince(runs, view)) {
-        if (newer->rollsBack == view.id) {
+    const auto rollbacks =
+        runs.idsOf({.clusters = std::vector{view.cluster.id}, .rollsBack = view.id});
+    if (!rollbacks) {
+        return fail(rollbacks.error());
+    }
+    for (const RunId& id : *rollbacks) {
+        if (const RunViewPtr newer = runs.view(id)) {
             std::erase_if(nodes,
                           [&newer](const NodeId& node) { return hasFinishedWith(*newer, node); });
         }
@@ -143,8 +148,8 @@ Result<PlanRequest> rollbackOntoKeptNode(const RunService& runs, const UpgradeSe
     }
     const bool keptNone = view.parameters.contains(used.keptFrom)
                           && view.parameters.at(used.keptFrom) == procedure::kNoNode;
-    if (keptNone || std::ranges::any_of(runsSince(runs, view), [](const RunViewPtr& newer) {
-            return newer->work.kind == WorkKind::Finish && newer->phase == run::RunPhase::Succeeded;
+    if (keptNone || newestRun(runs, view.cluster.id, view.id, [](const run::RunView& newer) {
+            return newer.work.kind == WorkKind::Finish && newer.phase == run::RunPhase::Succeeded;
         })) {
         return refuseRollback("past-no-return", Text::tr("No node is kept on the former version"),
                               Text::tr("To go back, restore a backup"));
@@ -155,14 +160,12 @@ Result<PlanRequest> rollbackOntoKeptNode(const RunService& runs, const UpgradeSe
 Text aboutLatestUpgrade(const RunService& runs, const UpgradeService& upgrades,
                         const ClusterId& cluster)
 {
-    for (const RunSummaryPtr& each : runs.runs()) {
-        if (const RunViewPtr view = each->cluster.id == cluster ? runs.view(each->id) : nullptr;
-            view && view->rollsBack.isEmpty()
-            && (view->work.kind == WorkKind::Upgrade || hasRollbackProcedure(upgrades, *view))) {
-            return Text::tr("To roll back the latest upgrade, choose run %1").arg(each->id.value);
-        }
-    }
-    return {};
+    const RunViewPtr latest = newestRun(runs, cluster, {}, [&upgrades](const run::RunView& each) {
+        return each.rollsBack.isEmpty()
+               && (each.work.kind == WorkKind::Upgrade || hasRollbackProcedure(upgrades, each));
+    });
+    return latest ? Text::tr("To roll back the latest upgrade, choose run %1").arg(latest->id.value)
+                  : Text();
 }
 
 } // namespace

@@ -67,35 +67,33 @@ TextList openTitles(const run::RunSummary& view)
     return titles;
 }
 
+bool settles(const run::RunSummary& later, const run::RunSummary& earlier,
+             const run::ObligationView& task)
+{
+    const auto closesIt = [&task](const run::ObligationView& each) {
+        return each.openedAt && each.closedAt && isSame(each, task);
+    };
+    return std::ranges::any_of(later.obligations, closesIt) || later.hasRepaired(task)
+           || completes(later, earlier, task);
+}
+
 TextList openObligations(const std::vector<RunSummaryPtr>& newestFirst, const ClusterId& cluster)
 {
     TextList titles;
-    std::vector<const run::ObligationView*> closedSince; // closed by newer runs
     std::vector<RunSummaryPtr> newer;
     for (const auto& view : newestFirst) {
         if (view->cluster.id != cluster) {
             continue;
         }
-        for (const auto& obligation : view->obligations) {
-            const auto settles = [&obligation](const run::ObligationView* closed) {
-                return isSame(*closed, obligation);
-            };
-            if (obligation.isOpen() && std::ranges::none_of(closedSince, settles)
-                && std::ranges::none_of(newer,
-                                        [&](const RunSummaryPtr& later) {
-                                            return later->hasRepaired(obligation)
-                                                   || completes(*later, *view, obligation);
-                                        })
-                && !titles.contains(obligation.text())) {
-                titles.append(obligation.text());
+        for (const auto& task : view->obligations) {
+            if (task.isOpen() && !titles.contains(task.text())
+                && std::ranges::none_of(newer, [&](const RunSummaryPtr& later) {
+                       return settles(*later, *view, task);
+                   })) {
+                titles.append(task.text());
             }
         }
         newer.push_back(view);
-        for (const auto& obligation : view->obligations) {
-            if (obligation.openedAt && obligation.closedAt) {
-                closedSince.push_back(&obligation);
-            }
-        }
     }
     return titles;
 }

@@ -106,8 +106,8 @@ public:
     /// "run-unknown".
     [[nodiscard]] virtual Result<void> confirmRestored(const RunId& id) = 0;
     /// Releases leases left by a Quorate process that exited right after its run ended. Resolves to
-    /// their number.
-    [[nodiscard]] virtual Async<int> releaseLeftLeases() = 0;
+    /// their number. Contacts only those of the clusters that may have one.
+    [[nodiscard]] virtual Async<int> releaseLeftLeases(const std::vector<ClusterId>& clusters) = 0;
     /// Why a stored run has no view: its journal is broken or belongs to another plan. NotFound
     /// "run-unknown" if there is no such run.
     [[nodiscard]] virtual std::optional<Error> problemOf(const RunId& id) const = 0;
@@ -142,6 +142,9 @@ Q_SIGNALS:
 [[nodiscard]] std::optional<NodeId> backByCancel(const RunViewPtr& view);
 /// Titles of the run's open obligations, in order.
 [[nodiscard]] TextList openTitles(const run::RunSummary& view);
+/// Whether an open obligation of `earlier` is settled by a later run on its cluster.
+[[nodiscard]] bool settles(const run::RunSummary& later, const run::RunSummary& earlier,
+                           const run::ObligationView& task);
 /// Titles of the open obligations of all the cluster's runs, including ended ones, without
 /// duplicates. An older run's obligation is settled only if a newer run opened and closed one with
 /// the same id, title and node, or has done its work.

@@ -3,9 +3,11 @@
 quorate_library(NAME ctl_driver OWN_HEADERS SOURCES Ctl.cpp LINKS quorate::practice quorate::schema_check)
 quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 4 TIMEOUT 1200
   SOURCES
+    AllClustersTest.cpp
     BackupStatusTest.cpp
     CmTest.cpp
     ConnectTest.cpp
+    ExclusionsTest.cpp
     FaultTest.cpp
     GateTest.cpp
     HostsTest.cpp
@@ -16,8 +18,10 @@ quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 
     OutputTest.cpp
     OverrideTest.cpp
     PackageTest.cpp
+    PendingUpdatesTest.cpp
     ProductTest.cpp
     ReplicationTest.cpp
+    RunListTest.cpp
     RunTest.cpp
     SameNameTest.cpp
     SecretsTest.cpp
@@ -33,7 +37,7 @@ quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 
   LINKS quorate::ctl_driver quorate::report quorate::service quorate::transport_support Qt6::Sql
   PROGRAMS quorate-sandbox quoratectl)
 quorate_rare_cases(ctl_integration
-  CtlCm.goesOneMinor* CtlFault.aFailedVerification* CtlMember.TheSpare* CtlProduct.BehindAWebServer* CtlReplication.AnUpgrade* CtlRun.ctrlC*)
+  CtlCm.goesOneMinor* CtlExclusions.AScheduled* CtlFault.aFailedVerification* CtlMember.TheSpare* CtlProduct.BehindAWebServer* CtlReplication.AnUpgrade* CtlRun.ctrlC*)
 # Mostly waiting for limits: two shards, so that ctest overlaps them.
 quorate_test(NAME ctl_fault_matrix IN integration_tests LABEL integration SHARDS 2 TIMEOUT 1500
   SOURCES FaultMatrixTest.cpp

@@ -47,7 +47,7 @@ public:
                 continue; // killed before its first record: it never was
             }
             if (run::isEnded(view->phase)) {
-                deliver(m_services.runs().releaseLeftLeases(), this,
+                deliver(m_services.runs().releaseLeftLeases({view->cluster.id}), this,
                         [this, id = view->id](const Result<int>&) {
                             m_id = id;
                             look();

@@ -25,14 +25,17 @@ quorate_test(NAME service_unit IN service_tests LABEL unit TIMEOUT 1200
     OutboxSimulationTest.cpp
     PacedAlertsTest.cpp
     PagedAlertsTest.cpp
+    PlanExclusionsTest.cpp
     PlanStartTest.cpp
     PoolWatchTest.cpp
+    RunHistoryTest.cpp
     RunsTest.cpp
     RunWishesTest.cpp
     SharedHostsTest.cpp
     SigningRequestsTest.cpp
     StatusWordsTest.cpp
     TrustTest.cpp
+    UpdateWatchTest.cpp
     WatchLockTest.cpp
     WorkDriverTest.cpp
     WorkTest.cpp

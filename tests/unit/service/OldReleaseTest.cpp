@@ -11,6 +11,7 @@
 // Never regenerate them. If a test fails here, users of that release would be affected too.
 #include "core/procedure/plan/Planner.h"
 #include "core/service/Services.h"
+#include "core/store/RunArchive.h"
 #include "core/store/Store.h"
 #include "tests/support/ChildProcess.h"
 #include "tests/support/Environment.h"
@@ -261,8 +262,10 @@ TEST_P(RunsOfRelease8e7712d8, CommandsGiveTheRecordedAnswers)
 TEST_P(RunsOfRelease8e7712d8, PlansKeepTheirHashesAndAnInterruptedRunCanBeResumed)
 {
     const auto all = openHome();
-    ASSERT_EQ(std::ssize(all->runs().runs()), GetParam().runs);
-    for (const RunSummaryPtr& each : all->runs().runs()) {
+    const RunList list = all->runs().find({}).value();
+    ASSERT_EQ(std::ssize(list.runs), GetParam().runs);
+    for (const ListedRun& listed : list.runs) {
+        const RunSummaryPtr& each = listed.run;
         EXPECT_FALSE(each->isDamaged);
         EXPECT_EQ(procedure::planHash(all->runs().planOf(each->id).value()), each->planHash);
     }
@@ -273,6 +276,41 @@ TEST_P(RunsOfRelease8e7712d8, PlansKeepTheirHashesAndAnInterruptedRunCanBeResume
                           json("answers.json").value(u"run list")[u".runs[0].step"].toInt());
     }
     EXPECT_TRUE(all->store().log().verifyActivity());
+}
+
+TEST_P(RunsOfRelease8e7712d8, CompressedRunsGiveTheSameAnswersAndReports)
+{
+    const auto reports = [this] {
+        const auto all = openHome();
+        QStringList pages;
+        const RunList list = all->runs().find({}).value();
+        for (const ListedRun& each : list.runs) {
+            if (run::isEnded(each.run->phase)) {
+                pages.append(
+                    all->runs()
+                        .reportHtml(each.run->id)
+                        .remove(QRegularExpression(QDate::currentDate().toString(Qt::ISODate)
+                                                   + text(".[0-9:.]+"))));
+            }
+        }
+        return pages;
+    };
+    const QStringList before = reports();
+    {
+        const auto all = openHome();
+        store::RunArchive archive = all->store().journal().archive();
+        const std::vector<RunId> ended = archive.pending(GetParam().runs).value();
+        EXPECT_EQ(std::ssize(ended), before.size());
+        for (const RunId& id : ended) {
+            const auto stored = std::pair(all->store().journal().run(id).value(),
+                                          all->store().journal().read(id).value());
+            ASSERT_TRUE(archive.compress(id));
+            EXPECT_TRUE(stored.first == all->store().journal().run(id));
+            EXPECT_TRUE(stored.second == all->store().journal().read(id));
+        }
+    }
+    EXPECT_TRUE(reports() == before);
+    expectAnswers(json("answers.json"));
 }
 
 struct NotedFacts {

@@ -353,8 +353,11 @@ TEST_F(RestoredRuns, TheJournalCountsAndNotTheSummary)
     EXPECT_TRUE(summary().isEmpty());
     ASSERT_EQ(later.runs().size(), 2U);
     EXPECT_TRUE(later.runs().back()->isDamaged);
-    ASSERT_TRUE(test::waitUntil([&] { return journal.reads[begun] > 1; }));
+    test::ValueSpy<> polled(&later, &RunService::runsChanged);
+    ASSERT_TRUE(store->journal().createRun({.id = RunId{text("r3")}, .cluster = {text("other")}}));
+    ASSERT_TRUE(test::waitUntil([&] { return polled.count() > 0; }));
     EXPECT_EQ(journal.reads[id], 1) << "it is not read at every poll";
+    EXPECT_EQ(journal.reads[begun], 1) << "nor is an interrupted run, until its journal grows";
 }
 
 TEST_F(RestoredRuns, AJournalThatLostItsEndIsDamaged)

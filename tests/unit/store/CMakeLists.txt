@@ -6,6 +6,8 @@ set_target_properties(store_writer PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_B
 quorate_test(NAME store_unit IN foundation_tests LABEL unit
   SOURCES
     MigrationTest.cpp
+    RunArchiveTest.cpp
+    RunIndexTest.cpp
     StoreCrashTest.cpp
     StoreRunTest.cpp
     StoreTest.cpp

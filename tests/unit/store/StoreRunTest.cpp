@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/store/RunIndex.h"
 #include "tests/unit/store/StoreSupport.h"
 
 namespace quorate::store {
@@ -11,11 +12,9 @@ TEST_F(StoreTest, RunsAreListedNewestFirst)
 {
     createRun(QStringLiteral("r1"));
     createRun(QStringLiteral("r0"));
-    const auto runs = m_store->journal().runs();
-    ASSERT_TRUE(runs);
-    ASSERT_EQ(runs->size(), 2U);
-    EXPECT_EQ((*runs)[0].id.value, QStringLiteral("r0"));
-    EXPECT_EQ((*runs)[1].planYaml, QByteArray("format: 1\n"));
+    EXPECT_EQ(m_store->journal().index().ids({}).value(),
+              (std::vector{RunId{QStringLiteral("r0")}, kRun}));
+    EXPECT_EQ(m_store->journal().run(kRun)->planYaml, QByteArray("format: 1\n"));
 }
 
 /// Two programs that start one at the same moment have both asked whether there is another.
@@ -30,7 +29,7 @@ TEST_F(StoreTest, AClusterHasOneRunThatHasNotEnded)
     const auto second = create("r2");
     ASSERT_FALSE(second);
     EXPECT_EQ(second.error().code, QStringLiteral("run-active"));
-    EXPECT_EQ(m_store->journal().runs()->size(), 1U);
+    EXPECT_EQ(m_store->journal().index().count({}, {}).value(), 1);
     ASSERT_TRUE(m_store->journal().endRun(kRun, QStringLiteral("succeeded")));
     EXPECT_TRUE(create("r2"));
 }
@@ -55,13 +54,15 @@ TEST_F(StoreTest, WhoFirstSaidThatARunIsRestoredStays)
     m_clock.set(first + Seconds(5));
     ASSERT_TRUE(m_store->journal().setRestored(kRun, QStringLiteral("ops2@there")));
     reopen();
-    const auto runs = m_store->journal().runs();
+    const auto runs = m_store->journal().index().find({}, {});
     ASSERT_TRUE(runs);
     ASSERT_EQ(runs->size(), 2U);
-    EXPECT_EQ((*runs)[0].restoredAt, std::nullopt);
-    EXPECT_EQ((*runs)[1].restoredAt, first);
-    EXPECT_EQ((*runs)[1].restoredBy, QStringLiteral("ops1@here"));
-    EXPECT_EQ(*m_store->journal().run(kRun), (*runs)[1]);
+    EXPECT_EQ((*runs)[0].row.restoredAt, std::nullopt);
+    EXPECT_EQ((*runs)[1].row.restoredAt, first);
+    EXPECT_EQ((*runs)[1].row.restoredBy, QStringLiteral("ops1@here"));
+    RunRow whole = m_store->journal().run(kRun).value();
+    whole.planYaml.clear();
+    EXPECT_EQ(whole, (*runs)[1].row);
     EXPECT_FALSE(
         m_store->journal().setRestored(RunId{QStringLiteral("none")}, QStringLiteral("ops1@here")));
 }

@@ -4,7 +4,7 @@
 #include "core/base/VisibleText.h"
 #include "core/service/plan/UpgradeService.h"
 #include "core/service/run/RunService.h"
-#include "ui/cluster/ScheduleText.h"
+#include "ui/cluster/ExclusionActions.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/cluster/TaskBar.h"
 #include "ui/common/Format.h"
@@ -18,8 +18,7 @@
 #include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
-#include "ui/upgrade/plan/PlanFacts.h"
-#include "ui/upgrade/run/OtherRunPage.h"
+#include "ui/upgrade/list/RunTable.h"
 #include "ui/upgrade/start/PreflightMessage.h"
 
 #include <QPushButton>
@@ -28,81 +27,6 @@
 #include <utility>
 
 namespace quorate::ui {
-
-struct RunRowView {
-    QString id;
-    QString title;
-    StateMark state;
-    std::optional<TimePoint> startedAt;
-    std::optional<TimePoint> endedAt;
-    QString by;
-    QString sentence;
-    bool operator==(const RunRowView&) const = default;
-};
-
-namespace {
-
-SnapshotTableModel<RunRowView>* makeModel(QObject* parent)
-{
-    using Row = RunRowView;
-    std::vector<Column<Row>> columns;
-    columns.push_back({.info = {.id = QStringLiteral("started"),
-                                .title = StartPage::tr("Started"),
-                                .style = TextStyle::Fixed},
-                       .text =
-                           [](const Row& row) {
-                               return row.startedAt ? dateTimeText(*row.startedAt) : QString();
-                           },
-                       .sortValue =
-                           [](const Row& row) {
-                               return QVariant(
-                                   row.startedAt ? qint64(row.startedAt->time_since_epoch().count())
-                                                 : 0);
-                           }});
-    columns.push_back({.info = {.id = QStringLiteral("run"), .title = StartPage::tr("Run")},
-                       .text = [](const Row& row) { return row.title; }});
-    columns.push_back({.info = {.id = QStringLiteral("state"), .title = StartPage::tr("Status")},
-                       .text = [](const Row& row) { return row.state.word; },
-                       .tone = [](const Row& row) { return row.state.tone; },
-                       .glyph = [](const Row& row) { return row.state.glyph; }});
-    columns.push_back({.info = {.id = QStringLiteral("outcome"),
-                                .title = StartPage::tr("Outcome"),
-                                .stretch = true},
-                       .text = [](const Row& row) { return row.sentence; },
-                       .toolTip = [](const Row& row) { return row.sentence; }});
-    columns.push_back({.info = {.id = QStringLiteral("took"),
-                                .title = StartPage::tr("Duration"),
-                                .numeric = true},
-                       .text = [](const Row& row) {
-                           return row.startedAt && row.endedAt
-                                      ? durationText(*row.endedAt - *row.startedAt)
-                                      : QString();
-                       }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("by"), .title = StartPage::tr("Started by"), .spare = 1},
-         .text = [](const Row& row) { return row.by; }});
-    return new SnapshotTableModel<Row>(
-        std::move(columns), [](const Row& row) { return row.id; }, parent);
-}
-
-void addOtherRuns(std::vector<RunRowView>& rows, const service::ClusterStatus& status,
-                  TimePoint now)
-{
-    for (const service::OtherRunPtr& other : status.otherRuns) {
-        const run::RunView view = other->view(status.identity);
-        if (std::ranges::count(rows, view.id.value, &RunRowView::id) > 0) {
-            continue;
-        }
-        const auto older = std::ranges::find_if(rows, [&view](const RunRowView& row) {
-            return !view.startedAt || (row.startedAt && row.startedAt < view.startedAt);
-        });
-        rows.insert(older, {view.id.value, run::shortTitle(view.title).translated(),
-                            markOf(*other, view), view.startedAt, view.endedAt, view.startedBy,
-                            localTimes(view.sentence.translated(), now)});
-    }
-}
-
-} // namespace
 
 StartPage::StartPage(const UiContext& context, QWidget* parent)
     : QWidget(parent)
@@ -128,16 +52,12 @@ StartPage::StartPage(const UiContext& context, QWidget* parent)
     card->add(m_versions);
     column->addWidget(card);
     m_runsCard = new Card(theme, tr("Runs"), this, Card::Padding::Flush);
-    m_model = makeModel(this);
-    m_table = new TableView(theme, m_runsCard);
-    m_table->setObjectName(QStringLiteral("runTable"));
-    m_table->setAccessibleName(tr("Runs"));
-    m_table->setTable(m_model);
-    wrapRows(*m_table);
-    m_runsCard->add(m_table, 1);
+    m_runs = new RunTable(context, RunScope::OneCluster, m_runsCard);
+    wrapRows(m_runs->view());
+    m_runsCard->add(m_runs, 1);
     column->addWidget(m_runsCard, 100);
     column->addStretch(1);
-    connect(m_table, &TableView::idActivated, this,
+    connect(&m_runs->view(), &TableView::idActivated, this,
             [this](const QString& id) { Q_EMIT runChosen(RunId{id}); });
 }
 
@@ -149,7 +69,7 @@ void StartPage::takeFocus()
     const auto first = std::ranges::find_if(buttons, [this](const QPushButton* button) {
         return button->isEnabled() && button->isVisibleTo(this);
     });
-    first != buttons.end() ? (*first)->setFocus() : m_table->setFocus();
+    first != buttons.end() ? (*first)->setFocus() : m_runs->view().setFocus();
 }
 
 void StartPage::setCluster(service::ClusterService* cluster)
@@ -296,6 +216,9 @@ void StartPage::refreshActions()
         actions.push_back({QStringLiteral("allMethodsButton"), tr("Other procedures…"),
                            [this] { Q_EMIT wizardRequested(); }, More, why, mayStart});
     }
+    if (service::listsUpdates(m_cluster->platform().capabilities())) {
+        actions.push_back(exclusionsAction(m_context, m_cluster->status()->identity.id));
+    }
     m_actions->setActions(std::move(actions));
 }
 
@@ -305,12 +228,12 @@ void StartPage::refresh()
     refreshActions();
     if (m_cluster == nullptr) {
         m_packages->setItems({});
-        m_model->setRows({});
+        m_runsCard->hide();
         return;
     }
     const auto status = m_cluster->status();
     m_runsCard->setTitle(
-        m_context.clusters.clusters().size() > 1 // the sidebar counts all clusters' runs
+        m_context.clusters.clusters().size() > 1 // the sidebar has all clusters' runs
             ? tr("Runs on %1").arg(clusterName(m_context.clusters, status->identity))
             : tr("Runs"));
     std::vector<KeyValueItem> items;
@@ -336,28 +259,9 @@ void StartPage::refresh()
     if (items != m_packages->items()) {
         m_packages->setItems(items);
     }
-    std::vector<RunRowView> rows;
-    for (const auto& view : m_context.runs.runs()) {
-        if (view->cluster.id == status->identity.id) {
-            StateMark mark = view->isDamaged ? StateMark{Glyph::Ring, Tone::Unknown, tr("Damaged")}
-                                             : markOf(view->phase);
-            if (view->scheduledFor) {
-                mark.word = scheduleText(*view, m_context.clock.now()).translated();
-            } else if (view->isDoubtful()) {
-                mark = {Glyph::Triangle, Tone::Warn, view->result().translated()};
-            }
-            // The run page shows the procedure's full title.
-            rows.push_back(
-                {view->id.value, run::shortTitle(view->title).translated(), mark,
-                 view->scheduledFor ? std::nullopt : view->startedAt, view->endedAt,
-                 view->startedBy,
-                 localTimes(Text::sentences({view->quorumNotice, view->sentence}).translated(),
-                            m_context.clock.now())});
-        }
-    }
-    addOtherRuns(rows, *status, m_context.clock.now());
-    m_runsCard->setVisible(!rows.empty());
-    m_model->setRows(std::move(rows));
+    m_runs->setQuery({.clusters = std::vector{status->identity.id}});
+    m_runs->refresh();
+    m_runsCard->setVisible(!m_runs->listing().rows().empty() || m_runs->listing().error());
 }
 
 } // namespace quorate::ui

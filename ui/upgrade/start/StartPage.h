@@ -3,7 +3,6 @@
 
 #include "core/service/cluster/ClusterService.h"
 #include "core/service/task/ClusterTasks.h"
-#include "ui/common/table/SnapshotTableModel.h"
 #include "ui/context/UiContext.h"
 #include "ui/upgrade/start/OffersCard.h"
 
@@ -18,8 +17,7 @@ class Card;
 class Fold;
 class KeyValueList;
 class NoticeBar;
-class TableView;
-struct RunRowView;
+class RunTable;
 
 /// Shows what can be installed and past runs, and opens the wizard. An unreadable run that holds
 /// the cluster blocks the wizard; it can be abandoned here.
@@ -61,8 +59,7 @@ private:
     Fold* m_versions = nullptr;
     KeyValueList* m_packages = nullptr;
     Card* m_runsCard = nullptr;
-    TableView* m_table = nullptr;
-    SnapshotTableModel<RunRowView>* m_model = nullptr;
+    RunTable* m_runs = nullptr;
 };
 
 } // namespace quorate::ui

@@ -18,13 +18,13 @@ constexpr Millis kOtherRunsWait = Seconds(10);
 
 std::vector<service::ClusterService*> clustersWithRecords(Session& session)
 {
-    const auto named = session.namedCluster().value_or(std::nullopt);
+    service::ClusterRegistry& registry = session.services().clusters();
+    const auto chosen = chosenClusters(session).value_or(std::vector<ClusterId>());
     std::vector<service::ClusterService*> found;
-    for (const ClusterId& id : session.services().clusters().clusters()) {
-        service::ClusterService* cluster = session.services().clusters().service(id);
-        if (named.value_or(id) == id
-            && factsOf(cluster->status()->identity.platform).keepsRunRecords) {
-            found.push_back(cluster);
+    for (const ClusterId& id : chosen.value_or(registry.clusters())) {
+        const store::ClusterProfile* profile = registry.profile(id);
+        if (profile != nullptr && factsOf(profile->file.platform).keepsRunRecords) {
+            found.push_back(registry.service(id));
         }
     }
     return found;
@@ -204,7 +204,9 @@ void withChosenRun(Session& session, const std::function<void()>& own,
 {
     const RunId named{session.arguments().positional(0)};
     const auto chosen = chosenRun(session);
-    if (!chosen || (*chosen && (!named.isEmpty() || !run::isEnded((*chosen)->phase)))) {
+    const bool isDamaged = chosen && !*chosen && session.services().store().journal().run(named);
+    if (!chosen || isDamaged
+        || (*chosen && (!named.isEmpty() || !run::isEnded((*chosen)->phase)))) {
         own();
         return;
     }
