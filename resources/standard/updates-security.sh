@@ -33,11 +33,21 @@ apt_classify() (
 rpm_classify() {
   q_indexes=/var/cache/zypp/raw
   ! have zypper || q_indexes=$(zypper_index_folder)
+  q_marking=' ' q_silent=' '
   while read -r q_name q_architecture q_version q_repository; do
-    [ -z "$q_repository" ] ||
-      grep -qs updateinfo /var/cache/*dnf*/"$q_repository"-????????????????/repodata/repomd.xml \
-        "$q_indexes/$q_repository/repodata/repomd.xml" ||
-      echo "$q_name $q_architecture $q_version unclassified"
+    [ -n "$q_repository" ] || continue
+    case $q_marking$q_silent in
+      *" $q_repository "*) ;;
+      *)
+        if grep -qs updateinfo /var/cache/*dnf*/"$q_repository"-????????????????/repodata/repomd.xml \
+          "$q_indexes/$q_repository/repodata/repomd.xml"; then
+          q_marking="$q_marking$q_repository "
+        else
+          q_silent="$q_silent$q_repository "
+        fi
+        ;;
+    esac
+    case $q_silent in *" $q_repository "*) echo "$q_name $q_architecture $q_version unclassified" ;; esac
   done
 }
 

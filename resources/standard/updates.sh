@@ -103,15 +103,15 @@ apt_updates() (
 dnf_updates() (
   set -- dnf --cacheonly --setopt='*.skip_if_unavailable=0' ${q_unlocked:+$(dnf_unlocked)}
   names=$(echo "$held" | cut -d ' ' -f 1 | paste -sd ,) format='%{name} %{arch} %{evr}'
-  offered=$("$@" -q repoquery --upgrades --latest-limit 1 --qf "$format\n" $only) || exit
+  offered=$("$@" -q repoquery --upgrades --latest-limit 1 --qf "$format %{repoid}\n" $only) || exit
   echo "$offered" |
-    awk -v held=",$names," 'NF == 3 && $2 != "src" { print $0, index(held, "," $1 ",") ? "offered" : "blocked" }'
+    awk -v held=",$names," 'NF == 4 && $2 != "src" { $4 = index(held, "," $1 ",") ? "offered" : "blocked"; print }'
   # A fix that an exclude hides is still named.
-  "$@" $([ -n "$only" ] || dnf_unlocked) -q repoquery --upgrades --security --qf "$format security\n" $only || exit
-  if [ -n "${q_security_only-}" ] && [ -z "$only" ]; then
-    origins=$("$@" -q repoquery --upgrades --latest-limit 1 --qf "$format %{repoid}\n") || exit
-    echo "$origins" | rpm_classify
-  fi
+  unlocked=$([ -n "$only" ] || dnf_unlocked)
+  fixes=$("$@" $unlocked -q repoquery --upgrades --security --qf "$format security\n" $only) || exit
+  print_line "$fixes"
+  [ -z "$fixes" ] || [ -z "${q_surveys-}" ] || dnf_advisories "$@" $unlocked >"$pins/advisories"
+  [ -n "$only" ] || [ -z "${q_security_only-}${q_surveys-}" ] || echo "$offered" | rpm_classify
   plan=$("$@" --assumeno --setopt=best=0 ${names:+"--exclude=$names"} upgrade $only 2>&1) ||
     case $plan in *'Operation aborted'*) ;; *) die "$plan" ;; esac
   echo "$plan" | awk '!/^ / { wanted = /^(Upgrading|Installing).*:$/; row = ""; next }
@@ -134,12 +134,12 @@ zypper_updates() (
   } >"$pins/xml" ||
     die "$(sed 's/<[^>]*>//g' "$pins/xml")"
   sed -i 's/></>\n</g' "$pins/xml" || exit
-  patches=$(sed -n '/kind="patch"/s/.*<update .*name="\([^"]*\)".*/\1/p' "$pins/xml")
+  # In XML, zypper may list the patches of every category.
+  patches=$(sed -n '/kind="patch"/{/ category="security"/s/.*<update .*name="\([^"]*\)".*/\1/p;}' "$pins/xml")
   fixed=$([ -z "$patches" ] || "$@" info --conflicts -t patch $patches) || exit
-  {
-    echo "$fixed"
-    cat "$pins/xml"
-  } | awk '
+  echo "$fixed" | cat - "$pins/xml" >"$pins/all" || exit
+  [ -z "$fixed" ] || [ -z "${q_surveys-}" ] || zypper_advisories <"$pins/all" >"$pins/advisories"
+  awk '
     function field(key) {
       return match($0, " " key "=\"[^\"]*") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 3) : ""
     }
@@ -149,7 +149,7 @@ zypper_updates() (
       id = field("name") " " field("arch") " " field("edition"); print id, (/<update / ? "offered" : "ready")
       if ((field("name") in fixed) || ((field("name") "." field("arch")) in fixed)) print id, "security"
       update = id }
-    /<source / && update { print update, field("alias") >origins; update = "" }' origins="$pins/origins"
+    /<source / && update { print update, field("alias") >origins; update = "" }' origins="$pins/origins" "$pins/all"
   [ ! -e "$pins/origins" ] || rpm_classify <"$pins/origins"
 )
 
@@ -157,7 +157,7 @@ zypper_updates() (
 # A new package is from "-". A line "cause=NAME SENTENCE" may say what blocks an update.
 updates_pending() (
   only=$1 held=$2
-  export LC_ALL=C
+  export LC_ALL=C LANGUAGE=C # dnf 4 would follow LANGUAGE in any locale
   pins=$(mktemp -d) || exit
   trap 'rm -rf "$pins"' EXIT
   installed_versions >"$pins/installed" || exit
@@ -172,11 +172,13 @@ updates_pending() (
     END { for (name in to) printf "%s=%s %s %s%s\n",
       ((name, "ready") in is) ? "ready" : ((name, "blocked") in is) ? "blocked" : "held",
       name, (name in from) ? from[name] : "-", to[name], ((name, "security") in is) ? " security" : ""
-      for (name in to) if (asks && ((name, "unclassified") in is) && ((name, "ready") in is)) print "unclassified=" name
-    }' asks="${q_security_only-}" "$pins/installed" - | sort)
+      for (name in to) if (((name, "unclassified") in is) && (all || asks && ((name, "ready") in is)))
+        print "unclassified=" name
+    }' asks="${q_security_only-}" all="${q_surveys-}" "$pins/installed" - | sort)
   if [ -z "$only" ] && [ "$manager" = dnf ]; then pending=$(dnf_with_later_fixes "$pending"); fi
   if [ -z "$only" ] && ! uses_apt; then rpm_explain "$pending"; else print_line "$pending"; fi
   [ ! -e "$pins/causes" ] || cat "$pins/causes"
+  [ ! -e "$pins/advisories" ] || cat "$pins/advisories"
 )
 
 # Prints why the host needs a reboot. Debian itself does not ask for one after a new kernel or library.
@@ -232,11 +234,11 @@ updates_facts() (
   echo "kernel=$(uname -r)"
   echo "reboot=$(reboot_reason)"
   package_manager >/dev/null && index_facts && "$@" || exit
-  installed_versions | sed 's/^/installed=/'
+  if [ -n "${q_surveys-}" ]; then installed_with_times; else installed_versions | sed 's/^/installed=/'; fi
 )
 
-# NAME… The updates that "patch_os NAME…" installs.
-list_updates() { updates_facts updates_chosen "$(packages_spared "$@")"; }
+# NAME… The updates that "patch_os NAME…" installs. With $q_listed, another cluster on this host has just listed them.
+list_updates() { [ -n "${q_listed-}" ] || updates_facts updates_chosen "$(packages_spared "$@")"; }
 
 # NAME… The updates of these packages and their families, with what they depend on.
 list_updates_of() (

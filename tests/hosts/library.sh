@@ -49,13 +49,13 @@ case_dnf() {
   on 1 "find /usr/lib -path '*/dnf-plugins/local.py' -delete" # Debian enables this plugin, and Red Hat does not
   on 1 'ln -sf bash /bin/sh; runuser -u admin sh /opt/tests/quick.sh /opt/library'
   try dnf look_alikes rights tarball_owner failed_start
-  try_policy dnf_later_fix dnf_locks dnf_priorities
+  try_policy dnf_advisories dnf_later_fix dnf_locks dnf_priorities
 }
 
 case_zypper_and_pip() {
   start_host zypper createrepo-c python3-pip
   try zypper pip
-  try_policy zypper_locks zypper_priorities
+  try_policy zypper_advisories zypper_locks zypper_priorities
 }
 
 # The output of `system new` reports nothing as ready and cannot be planned with. Once its poll is written, it works.

@@ -204,6 +204,25 @@ test_renamed() {
   refuses 'would remove plugin' list_changes_to 1:11.4.2 db-core-10.6
 }
 
+test_survey() {
+  for name in fix frozen; do installed "$name" 1:1; done
+  offer stable-security fix 1:2
+  offer stable-security frozen 1:2
+  read_indexes
+  touch -d @1700000000 dpkg/info/fix.list
+  q_surveys=yes
+  succeeds list_updates frozen
+  equal "$(facts 'installed|unclassified|advisory')" 'installed=fix 1:1 @1700000000,installed=frozen 1:1 @'
+  says '^now=[1-9]' && says '^booted=[1-9]'
+  rm -r suites/stable-security
+  offer vendor frozen 1:2
+  read_indexes
+  succeeds list_updates frozen
+  equal "$(facts 'held|unclassified')" 'held=frozen 1:1 1:2,unclassified=frozen'
+  q_listed=yes
+  prints '' list_updates
+}
+
 test_security_fixes() {
   for name in db conflicting needy obsolete plugin pinned waiting excluded fine; do installed "$name" 1; done
   held frozen 1
@@ -222,6 +241,18 @@ test_security_fixes() {
       'blocked=conflicting,blocked=needy,held=db,held=excluded,held=frozen,held=pinned,held=plugin,held=waiting,ready=fine'
     equal "$(facts cause)" 'cause=conflicting It would remove obsolete,cause=needy needy: Depends: absent but it is not installable'
   done
+}
+
+test_an_excluded_package_is_no_dependency() {
+  installed app 1
+  offer stable app 2 'Depends: agent'
+  offer stable tool 1 'Depends: agent'
+  offer stable agent 1
+  read_indexes
+  q_excluded='age*' installed_by=deb
+  refuses 'need the excluded packages agent' list_updates
+  refuses 'that the cluster excludes: agent' packages_add tool
+  refuses 'that the cluster excludes: agent' repository_install 2 app
 }
 
 test_galera_arbiter_is_patched() {

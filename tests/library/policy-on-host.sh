@@ -218,6 +218,46 @@ rpm_locks() { # folder of the repositories
   unlock
 }
 
+# ID TYPE SEVERITY PACKAGE EPOCH VERSION [REFERENCES]. dnf 4 crashes on a package without a file name.
+advisory() {
+  echo "<update type='$2' status='stable' version='1'><id>$1</id><title>Fix</title><severity>$3</severity>
+    <description>Unlike CVE-1999-0001.
+Severity: Low</description><references>${7-}</references><pkglist><collection>
+    <package name='$4' epoch='$5' version='$6' release='1' arch='noarch'><filename>x.rpm</filename></package>
+    </collection></pkglist></update>"
+}
+
+# The offered version of lib-ssl3.1 is no fix itself, but skips two. The repository "stream" has no advisories.
+rpm_advisories() { # folder of the repositories, further CVEs
+  add_rpm old lib-ssl3.1 1.0 'Epoch: 1'
+  for version in 1.1 1.3; do add_rpm new lib-ssl3.1 "$version" 'Epoch: 1'; done
+  for name in plain agent; do add_rpm old "$name" 1.0; done
+  add_rpm new plain 1.1
+  add_rpm stream agent 1.1
+  createrepo_c -q new
+  cves=$(seq -f 'CVE-2026-%g' 1001 1020)
+  {
+    echo '<updates>'
+    advisory SA-2026:0 security Low lib-ssl3.1 1 1.0
+    advisory SA-2026:1 security Critical lib-ssl3.1 1 1.1 "$(echo "$cves" | sed "s|.*|<reference type='cve' href='x' id='&'/>|")"
+    advisory SA-2026:2 security Moderate lib-ssl3.1 1 1.2 "<reference type='bugzilla' href='x' id='7' title='CVE-2026-2000 x'/>"
+    advisory BA-2026:3 bugfix Low plain 0 1.1
+    echo '</updates>'
+  } >updateinfo.xml
+  modifyrepo_c updateinfo.xml new/repodata
+  use_rpms "$1" 'new 99' 'stream 99'
+  q_surveys=yes LANGUAGE=de
+  succeeds list_updates
+  equal "$(facts 'ready|unclassified|format')" \
+    'format=rpm,ready=agent 1.0-1 1.1-1,ready=lib-ssl3.1 1:1.0-1 1:1.3-1 security,ready=plain 1.0-1 1.1-1,unclassified=agent'
+  equal "$(facts advisory | tr CM cm)" 'advisory=lib-ssl3.1 1:1.1-1 SA-2026:1 critical,advisory=lib-ssl3.1 1:1.2-1 SA-2026:2 moderate'
+  equal "$(facts cve | grep -o 'CVE-[-0-9]*' | sort | xargs)" "$(echo "$cves" "${2-}" | xargs)"
+  says "^installed=plain 1.0-1 @$(rpm -q --qf '%{INSTALLTIME}' plain)\$"
+}
+
+test_dnf_advisories() { rpm_advisories /etc/yum.repos.d CVE-2026-2000; }
+test_zypper_advisories() { rpm_advisories /etc/zypp/repos.d; }
+
 test_dnf_priorities() { rpm_priorities /etc/yum.repos.d; }
 
 # The newest version of both cannot be installed, but only that of "late" is the fix.

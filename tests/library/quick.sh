@@ -326,6 +326,33 @@ test_installed_packages_are_names() {
   says '^dpkg$'
 }
 
+# Debian has no dnf 5, so this stands in for it, in the layout of its tables. policy-on-host.sh has the real dnf 4.
+test_advisories_of_dnf_five() {
+  cat >list <<'TEXT'
+Name             Type Severity                       Package              Issued
+FEDORA-2026-0a1b secu Importan python3.14-libs-2:3.14.2-1.fc44.i686 2026-05-12 04:16:43
+FEDORA-2026-9f8e secu                 tzdata-2026c-1.fc44.noarch 2026-05-13 01:00:00
+TEXT
+  cat >info <<'TEXT'
+Name        : FEDORA-2026-0a1b
+Title       : python3.14-3.14.2-1.fc44
+Severity    : Important
+Description : Unlike CVE-1999-0001, this
+            : Severity: Low
+Reference   :
+  Title     : CVE-2026-1001 python3.14: a crash [fedora-all]
+  Id        : 2400001
+  Url       : https://bugs.example/CVE-1999-0002
+Reference   :
+  Id        : CVE-2026-1002
+
+Name        : FEDORA-2026-9f8e
+Severity    :
+TEXT
+  succeeds dnf_advisories sh -c 'cat "$2"'
+  equal "$(echo "$said" | sort | xargs)" 'advisory=python3.14-libs:i686 2:3.14.2-1.fc44 FEDORA-2026-0a1b Important advisory=tzdata 2026c-1.fc44 FEDORA-2026-9f8e cve=FEDORA-2026-0a1b CVE-2026-1001 CVE-2026-1002'
+}
+
 test_no_function_is_defined_twice() {
   equal "$(sed -n 's/^\([a-z_0-9]*\)() .*/\1/p' "$library"/*.sh | sort | uniq -d)" ''
 }
