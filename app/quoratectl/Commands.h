@@ -18,6 +18,7 @@ namespace quorate::ctl {
 [[nodiscard]] Commands statusCommands();
 [[nodiscard]] Commands nodeCommands();
 [[nodiscard]] Commands packageCommands();
+[[nodiscard]] Commands excludeCommands();
 [[nodiscard]] Commands updatesCommands();
 [[nodiscard]] Commands preflightCommands();
 [[nodiscard]] Commands planCommands();

@@ -2,6 +2,7 @@
 #include "core/report/LinkedRuns.h"
 #include "core/report/ReportText.h"
 
+#include "core/procedure/plan/PlanSummary.h"
 #include "core/report/Incidents.h"
 #include "core/report/PackageChanges.h"
 #include "core/run/Availability.h"
@@ -221,6 +222,9 @@ QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimeP
     }
     if (const PackageChanges packages = packageChanges(view, plan); !packages.changed.empty()) {
         out[u"changedPackages"] = updatesJson(packages.changed);
+    }
+    if (const TextList leftOut = procedure::summarise(plan).leftOut; !leftOut.isEmpty()) {
+        out[u"leftOut"] = QJsonArray::fromStringList(english(leftOut));
     }
     run::addInspections(view, out);
     if (!plan.cluster.rules.empty()) {

@@ -61,7 +61,8 @@ PackageChanges packageChanges(const run::RunView& view, const procedure::Plan& p
     }
     for (const procedure::PlanWarning& notice : plan.warnings) {
         if (notice.id == u"updates-blocked" || notice.id == u"updates-held"
-            || notice.id == procedure::kSecurityFixBlocked) {
+            || notice.id == procedure::kSecurityFixBlocked
+            || procedure::namesWhatIsLeftOut(notice)) {
             all.notes.append(notice.text.english());
         }
     }

@@ -101,6 +101,7 @@ packages_installed() { installed_versions | awk '$3 != "partly" { print $1 } END
 
 # NAME… Installs further packages and what they require. apt may remove nothing for them.
 packages_add() {
+  [ -z "${q_excluded-}" ] || refuse_excluded "$(repository_changes "$(package_manager)" "$@")" || return
   case $(package_manager) in
     apt) apt_run install --no-install-recommends --no-remove "$@" ;;
     dnf) dnf_run install "$@" ;;
@@ -137,6 +138,12 @@ repository_changes() (
   esac 2>/dev/null | tr -s ' ' '\n' | sed -n '/^[A-Za-z0-9][-+._A-Za-z0-9]*$/p' | sort -u
 )
 
+# NAMES, a line each. Fails if one of them matches a pattern in $q_excluded.
+refuse_excluded() (
+  unwanted=$(echo "$1" | excluded_lines | xargs)
+  [ -z "$unwanted" ] || die "This would install packages that the cluster excludes: $unwanted. Nothing was installed."
+)
+
 # DOWNLOAD-ONLY VERSION NAME…
 repository_get() (
   only=$1 wanted=$2
@@ -152,7 +159,7 @@ repository_get() (
     if [ "$manager" = dnf ]; then set -- "$@" "$name-$wanted"; else set -- "$@" "$name=$wanted"; fi
   done
   # Before anything is installed, while the former version of each dependency can still be copied.
-  changed=$(repository_changes "$manager" "$@") || exit
+  changed=$(repository_changes "$manager" "$@") && refuse_excluded "$changed" || exit
   # shellcheck disable=SC2086 # names have no spaces
   secured_extend $changed || [ -z "$only" ] || exit
   case $manager in

@@ -10,6 +10,7 @@
 #include "core/procedure/Undoing.h"
 #include "core/procedure/WorkVersions.h"
 #include "core/procedure/plan/NoReturn.h"
+#include "core/procedure/plan/PlannedUpdates.h"
 
 #include <algorithm>
 
@@ -143,7 +144,9 @@ PlanSummary summarise(const Plan& plan, const std::optional<NodeId>& leader)
     out.title = named.isEmpty() ? out.title : named;
     out.method = plan.installs() || !named.isEmpty() ? plan.procedureTitle : Text();
     for (const PlanWarning& note : plan.warnings) {
-        if (note.severity == Severity::Info) {
+        if (namesWhatIsLeftOut(note)) {
+            out.leftOut.append(note.text);
+        } else if (note.severity == Severity::Info) {
             (isRoutineNote(note) ? out.notes : out.risks).append(note.text);
         }
     }

@@ -16,6 +16,7 @@ struct PlanSummary {
     // The plan's warnings that need no consent.
     TextList risks{};
     TextList notes{};
+    TextList leftOut{}; ///< the packages that the operator does not want
 };
 
 [[nodiscard]] PlanSummary summarise(const Plan& plan, const std::optional<NodeId>& leader = {});

@@ -30,6 +30,23 @@ void pinUpdates(HostProfiles& hosts, const UpdatesByNode& updates)
     }
 }
 
+QString exclusionsIn(const PlanStep& step)
+{
+    const act::Command* command = commandIn(step.act);
+    return command != nullptr && command->variables.contains(kExcludedVariable)
+               ? command->variables.at(kExcludedVariable)
+               : QString();
+}
+
+void pinExclusions(HostProfiles& hosts, const Plan& plan)
+{
+    for (const PlanStep& step : plan.steps) {
+        if (const QString patterns = exclusionsIn(step); step.node && !patterns.isEmpty()) {
+            hosts[*step.node].variables[kExcludedVariable] = patterns;
+        }
+    }
+}
+
 Text blockedFixesIn(const std::vector<PlanWarning>& notices)
 {
     const auto found = std::ranges::find(notices, kSecurityFixBlocked, &PlanWarning::id);

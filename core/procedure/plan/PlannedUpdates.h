@@ -12,6 +12,21 @@ namespace quorate::procedure {
 /// Makes a plan for these hosts list exactly these updates.
 void pinUpdates(HostProfiles& hosts, const UpdatesByNode& updates);
 
+/// The variable that gives a script the patterns of the packages that it must not install.
+inline constexpr QLatin1String kExcludedVariable("q_excluded");
+/// The step's value of that variable; empty if it has none.
+[[nodiscard]] QString exclusionsIn(const PlanStep& step);
+/// Makes a plan for these hosts give its steps the same exclusions as `plan` does.
+void pinExclusions(HostProfiles& hosts, const Plan& plan);
+
+// The notices about the clusters' lasting exclusions, and about the choice for one patch.
+inline constexpr QLatin1String kPackagesExcluded("packages-excluded");
+inline constexpr QLatin1String kUpdatesChosen("updates-chosen");
+[[nodiscard]] inline bool namesWhatIsLeftOut(const PlanWarning& notice)
+{
+    return notice.id == kPackagesExcluded || notice.id == kUpdatesChosen;
+}
+
 /// The notice about security fixes that a patch cannot install, although nobody holds them back.
 inline constexpr QLatin1String kSecurityFixBlocked("security-fix-blocked");
 /// The text of that notice; empty if there is none.

@@ -4,6 +4,7 @@
 #include "core/domain/ClusterSize.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/product/UpdateBoard.h"
+#include "core/service/plan/PlanExclusions.h"
 #include "core/service/plan/PlanNow.h"
 #include "core/service/shared/Sharers.h"
 
@@ -104,7 +105,55 @@ Result<procedure::Plan> planForUpdates(const Context& context, const ProcedureLi
     return plan;
 }
 
+/// A host that another cluster shares may have more exclusions than the others.
+Async<UpdateSurvey> askForChosenUpdates(const Context& context, ClusterService& cluster,
+                                        const UpdateActions& actions, const PlanRequest& request)
+{
+    const Exclusions exclusions = exclusionsOf(context, cluster);
+    std::map<QString, UpdateActions> byPatterns;
+    for (const auto& [node, action] : actions) {
+        byPatterns[(request.excluded + patternsOn(exclusions, node)).join(u' ')][node] = action;
+    }
+    Variables choice{
+        {QStringLiteral("q_security_only"), QLatin1String(request.securityOnly ? "yes" : "")}};
+    if (!request.to.isEmpty()) { // it was looked up in fresh indexes
+        choice[QStringLiteral("version")] = request.to;
+    }
+    const bool refreshesIndex = !cluster.status()->readOnly && request.to.isEmpty();
+    std::vector<Async<UpdateSurvey>> asked;
+    for (const auto& [patterns, group] : byPatterns) {
+        choice[procedure::kExcludedVariable] = patterns;
+        asked.push_back(askForUpdates(context, cluster, group, refreshesIndex, choice));
+    }
+    return all<UpdateSurvey>(std::move(asked))
+        .then([](const std::vector<Result<UpdateSurvey>>& groups) -> Result<UpdateSurvey> {
+            UpdateSurvey hosts;
+            for (const Result<UpdateSurvey>& group : groups) {
+                if (!group) {
+                    return group;
+                }
+                std::ranges::copy(*group, std::back_inserter(hosts));
+            }
+            std::ranges::sort(hosts, {}, &HostUpdates::node);
+            return hosts;
+        });
+}
+
 } // namespace
+
+PlanWarnings choiceNotices(const PlanRequest& request)
+{
+    if (!choosesUpdates(request)) {
+        return {};
+    }
+    const Text kind =
+        request.securityOnly ? Text::tr("This patch takes only security fixes") : Text();
+    const Text names = request.excluded.isEmpty()
+                           ? Text()
+                           : Text::tr("This patch leaves out these packages: %1")
+                                 .arg(request.excluded.join(QStringLiteral(", ")));
+    return {{procedure::kUpdatesChosen, Severity::Info, Text::sentences({kind, names})}};
+}
 
 Result<UpdatesByNode> installableUpdates(const UpdateSurvey& hosts, TimePoint now)
 {
@@ -144,14 +193,7 @@ Async<procedure::Plan> withUpdates(const Context& context, const ProcedureLibrar
         return ready<procedure::Plan>(choosesUpdates(request) ? fail(cannotChooseUpdates(draft))
                                                               : Result<procedure::Plan>(draft));
     }
-    Variables choice{
-        {QStringLiteral("q_security_only"), QLatin1String(request.securityOnly ? "yes" : "")},
-        {QStringLiteral("q_excluded"), request.excluded.join(u' ')}};
-    if (!request.to.isEmpty()) { // it was looked up in fresh indexes
-        choice[QStringLiteral("version")] = request.to;
-    }
-    return andThen(askForUpdates(context, cluster, actions,
-                                 !cluster.status()->readOnly && request.to.isEmpty(), choice),
+    return andThen(askForChosenUpdates(context, cluster, actions, request),
                    [=, &context, &cluster](const UpdateSurvey& hosts) {
                        // The status has aged while the indexes were refreshed.
                        return andThen(refreshSharers(context, cluster), [=, &context, &cluster](

@@ -10,6 +10,9 @@ namespace quorate::service {
 /// The updates that are ready on each host. Errors: "updates-unknown", "updates-too-many".
 [[nodiscard]] Result<UpdatesByNode> installableUpdates(const UpdateSurvey& hosts, TimePoint now);
 
+/// Says which updates the request leaves out, if any.
+[[nodiscard]] PlanWarnings choiceNotices(const PlanRequest& request);
+
 /// If `draft` installs updates, asks its hosts for them and plans again with exactly those, leaving
 /// out the hosts that need nothing. Errors: "updates-unknown", "updates-too-many", "up-to-date",
 /// and those in UpdateNotices.h.

@@ -7,6 +7,7 @@
 #include "core/service/change/HostHooks.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/plan/Estimates.h"
+#include "core/service/plan/PlanExclusions.h"
 #include "core/service/plan/SavedPlan.h"
 #include "core/service/shared/Sharers.h"
 #include "core/system/Library.h"
@@ -104,6 +105,26 @@ Error withOtherMethods(Error refusal, const ProcedureLibrary& library,
     return refusal;
 }
 
+void addExclusions(HostProfiles& hosts, const Exclusions& exclusions,
+                   const ClusterSnapshot& snapshot)
+{
+    for (const NodeRecord& node : snapshot.nodes) {
+        if (const QStringList patterns = patternsOn(exclusions, node.id); !patterns.isEmpty()) {
+            hosts[node.id].variables[procedure::kExcludedVariable] = patterns.join(u' ');
+        }
+    }
+}
+
+/// What may have changed since the plan was saved, without changing any of its steps.
+Result<void> checkStillAllowed(const Context& context, ClusterService& service,
+                               const procedure::Plan& plan)
+{
+    return checkReportedId(plan, service).and_then([&] {
+        return checkExclusions(exclusionsOf(context, service), plan,
+                               service.platform().capabilities().hosts);
+    });
+}
+
 void switchProcedure(PlanRequest& request, const procedure::Procedure& other)
 {
     request.procedure = other.id;
@@ -172,6 +193,9 @@ Result<procedure::Plan> planNow(const Context& context, const ProcedureLibrary& 
     }
     options.nodes = *std::move(nodes);
     procedure::pinUpdates(options.hosts, request.updates);
+    if (asked.rollsBack.isEmpty() && !isRepair(found->purpose)) {
+        addExclusions(options.hosts, exclusionsOf(context, service), *status->snapshot);
+    }
     return procedure::makePlan(*found, *status->snapshot, request.package, options)
         .map([&](procedure::Plan plan) {
             plan.ticket = request.ticket;
@@ -207,7 +231,7 @@ Result<procedure::Plan> judgePlanNow(const Context& context, const ProcedureLibr
                                      ClusterService& service, const procedure::Plan& plan,
                                      const std::optional<Package>& package)
 {
-    return checkReportedId(plan, service).and_then([&] {
+    return checkStillAllowed(context, service, plan).and_then([&] {
         return procedure::judgePlan(plan, library.find(plan.procedure), *service.status()->snapshot,
                                     package, optionsOf(context, service));
     });
@@ -227,7 +251,7 @@ Result<procedure::Plan> judgeScheduledPlan(const Context& context, const Procedu
         definition && definition->isShipped) {
         judged.definitionDigest = definition->digest;
     }
-    return checkReportedId(plan, service)
+    return checkStillAllowed(context, service, plan)
         .and_then([&] {
             return procedure::judgePlan(judged, library.find(plan.procedure),
                                         *service.status()->snapshot, package, options);

@@ -8,7 +8,9 @@
 #include "core/procedure/load/Loader.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/plan/HostNotices.h"
+#include "core/service/plan/HostReadings.h"
 #include "core/service/plan/Patching.h"
+#include "core/service/plan/PlanExclusions.h"
 #include "core/service/plan/PlanNow.h"
 #include "core/service/plan/Preflight.h"
 #include "core/service/plan/RepositoryUpgrade.h"
@@ -67,17 +69,26 @@ Async<Package> inspectOnPool(Pool& pool, const Context& context,
 }
 
 Async<procedure::Plan> planResolved(Context& context, const ProcedureLibrary& library,
-                                    ClusterService& cluster, const ResolvedRequest& resolved)
+                                    ClusterService& cluster, ResolvedRequest resolved)
 {
     const auto draft = planNow(context, library, cluster, resolved.request);
     if (!draft || resolved.request.saved) {
         return ready<procedure::Plan>(draft);
     }
-    return andThen(withUpdates(context, library, cluster, resolved, *draft),
-                   [&context, &cluster, notices = resolved.notices](procedure::Plan whole) {
-                       std::ranges::copy(notices, std::back_inserter(whole.warnings));
-                       return withHostNotices(context, cluster, whole);
-                   });
+    const Exclusions exclusions = exclusionsOf(context, cluster);
+    std::ranges::move(exclusionNotices(exclusions, *draft), std::back_inserter(resolved.notices));
+    std::ranges::move(choiceNotices(resolved.request), std::back_inserter(resolved.notices));
+    return andThen(
+        withUpdates(context, library, cluster, resolved, *draft),
+        [&context, &cluster, exclusions, notices = resolved.notices](procedure::Plan whole) {
+            if (const auto allowed =
+                    checkExclusions(exclusions, whole, cluster.platform().capabilities().hosts);
+                !allowed) {
+                return ready<procedure::Plan>(fail(allowed.error()));
+            }
+            std::ranges::copy(notices, std::back_inserter(whole.warnings));
+            return withHostNotices(context, cluster, whole);
+        });
 }
 
 } // namespace
@@ -367,7 +378,11 @@ Async<std::vector<procedure::Method>> UpgradeServiceImpl::compare(const PlanRequ
 Async<UpdateSurvey> UpgradeServiceImpl::updates(const ClusterId& cluster, bool refreshesIndex)
 {
     const auto service = serviceOf(cluster);
-    return service ? surveyUpdates(m_context, **service, refreshesIndex)
+    std::shared_ptr<HostReadings> readings = m_readings.lock();
+    if (!readings) {
+        m_readings = readings = std::make_shared<HostReadings>();
+    }
+    return service ? surveyUpdates(m_context, **service, refreshesIndex, readings)
                    : ready<UpdateSurvey>(fail(service.error()));
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/work/Offers.h"
 
+#include "core/domain/Exclusions.h"
 #include "core/domain/KeptNode.h"
 #include "core/product/RepositoryState.h"
 #include "core/product/UpdateBoard.h"
@@ -89,6 +90,18 @@ void addEndingOffers(const KeptNode& kept, TimePoint now, std::vector<WorkOffer>
     }
 }
 
+UpdateSurvey withExcludedHeld(UpdateSurvey hosts, const QStringList& excluded)
+{
+    for (HostUpdates& host : hosts) {
+        for (PackageUpdate& update : host.updates) {
+            if (isExcluded(update.name, excluded)) {
+                update.state = PackageUpdate::State::Held;
+            }
+        }
+    }
+    return hosts;
+}
+
 void addPatchOffer(const UpdateSurvey& hosts, const ProcedureId& procedure, TimePoint now,
                    std::vector<WorkOffer>& offers)
 {
@@ -124,7 +137,8 @@ void addPatchOffer(const UpdateSurvey& hosts, const ProcedureId& procedure, Time
 } // namespace
 
 std::vector<WorkOffer> offersFor(const ClusterSnapshot& snapshot, const UpdateSurvey& hosts,
-                                 const std::vector<Procedure>& procedures, TimePoint now)
+                                 const std::vector<Procedure>& procedures, TimePoint now,
+                                 const QStringList& excluded)
 {
     const std::optional<KeptNode> kept = keptNodeIn(snapshot);
     const std::vector<product::VersionOffer> versions = product::versionOffers(hosts);
@@ -137,7 +151,7 @@ std::vector<WorkOffer> offersFor(const ClusterSnapshot& snapshot, const UpdateSu
     }
     if (const ProcedureId patch = patchProcedureOf(snapshot.identity.system);
         std::ranges::count(procedures, patch, &Procedure::id) > 0) {
-        addPatchOffer(hosts, patch, now, offers);
+        addPatchOffer(withExcludedHeld(hosts, excluded), patch, now, offers);
     }
     std::ranges::stable_sort(offers, {},
                              [](const WorkOffer& offer) { return offer.tag.isEmpty(); });

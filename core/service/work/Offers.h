@@ -18,10 +18,11 @@ struct WorkOffer {
     bool operator==(const WorkOffer&) const = default;
 };
 
-/// What the hosts' repositories and a kept node offer, the most urgent first.
+/// What the hosts' repositories and a kept node offer, the most urgent first. `excluded` are the
+/// cluster's lasting exclusions.
 [[nodiscard]] std::vector<WorkOffer> offersFor(const ClusterSnapshot& snapshot,
                                                const UpdateSurvey& hosts,
                                                const std::vector<procedure::Procedure>& procedures,
-                                               TimePoint now);
+                                               TimePoint now, const QStringList& excluded = {});
 
 } // namespace quorate::service

@@ -25,6 +25,7 @@ quorate_test(NAME ctl_integration IN integration_tests LABEL integration SHARDS 
     RunTest.cpp
     SameNameTest.cpp
     SecretsTest.cpp
+    ShareTest.cpp
     SignalTest.cpp
     StartTest.cpp
     StatusTest.cpp

@@ -15,6 +15,7 @@ quorate_test(NAME service_unit IN service_tests LABEL unit TIMEOUT 1200
     DispatcherTest.cpp
     DoorsTest.cpp
     HistoryKeeperTest.cpp
+    InventoryTest.cpp
     KnownClustersTest.cpp
     KubernetesSignInTest.cpp
     MetricsTest.cpp
