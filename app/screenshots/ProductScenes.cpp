@@ -5,7 +5,7 @@
 #include "core/service/change/MemberChanges.h"
 #include "tests/fixtures/GuidedMss.h"
 #include "tests/fixtures/StoppedEtcd.h"
-#include "tests/fixtures/UnpatchedEtcd.h"
+#include "tests/fixtures/UnpatchedEstate.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/common/table/TableView.h"
 #include "ui/products/ActivationTable.h"
@@ -17,6 +17,7 @@
 
 #include <QAction>
 #include <QCheckBox>
+#include <QComboBox>
 #include <QCoreApplication>
 #include <QCryptographicHash>
 #include <QFile>
@@ -213,12 +214,28 @@ QWidget* availableUpdates(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     stage = std::make_unique<Stage>(theme, fleet(fixtures::runningEtcd()));
     fixtures::offerUpdates(stage->clusters.at(0), stage->upgrades);
-    stage->updates = std::make_unique<service::UpdateWatch>(stage->clusters, stage->upgrades,
-                                                            stage->runs, stage->clock);
     stage->updates->note(fixtures::runningEtcd().identity.id, stage->upgrades.survey);
-    stage->context.updates = stage->updates.get();
     stage->window->showPane(QStringLiteral("upgradePane"));
     return stage->window.get();
+}
+
+QWidget* allUpdates(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    stage = std::make_unique<Stage>(theme, fixtures::unpatchedEstate());
+    fixtures::offerEstateUpdates(stage->clusters, stage->upgrades, *stage->updates);
+    stage->window->showPane(QStringLiteral("updatesPane"));
+    return stage->window.get();
+}
+
+QWidget* updatesByCluster(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    QWidget* window = allUpdates(stage, theme);
+    const ClusterId silent = stage->clusters.clusters().at(2);
+    UpdateSurvey& hosts = stage->upgrades.surveys.at(silent);
+    hosts.back() = {.node = hosts.back().node, .problem = u"Connection timed out"_s};
+    stage->updates->note(silent, hosts);
+    window->findChild<QComboBox*>(QStringLiteral("updatesViewBox"))->setCurrentIndex(1);
+    return window;
 }
 
 QWidget* patchPlan(std::unique_ptr<Stage>& stage, ui::Theme& theme)
@@ -523,6 +540,8 @@ std::vector<Scene> productScenes()
             {QStringLiteral("backups-empty"), noBackups},
             {QStringLiteral("replication"), replication},
             {QStringLiteral("updates"), pendingUpdates},
+            {QStringLiteral("updates-all"), allUpdates},
+            {QStringLiteral("updates-by-cluster"), updatesByCluster},
             {QStringLiteral("updates-plan"), patchPlan},
             {QStringLiteral("upgrade-available"), availableUpdates},
             {QStringLiteral("wizard-blocked"), blockedPlan},

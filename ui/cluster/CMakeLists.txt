@@ -3,7 +3,10 @@ quorate_library(NAME ui_cluster
   SOURCES
     ChangeQuestion.cpp
     CheckFindings.cpp
+    ClusterNews.cpp
+    ClusterNews.h
     EvidenceText.cpp
+    ExclusionActions.cpp
     IncidentCard.cpp
     IncidentCard.h
     NodeActions.cpp
@@ -23,11 +26,11 @@ quorate_library(NAME ui_cluster
     Pane.h
     Practice.cpp
     RecoveryQuestion.cpp
-    ScopeLabel.cpp
-    ScopeLabel.h
     StateWords.cpp
     TaskBar.cpp
     TaskBar.h
+    UpdateRows.cpp
     UpdatesCard.cpp
     UpdatesCard.h
+    WorkLink.cpp
   LINKS quorate::ui_common quorate::service Qt6::Widgets)

@@ -12,6 +12,8 @@
 #include "ui/metering/UsageBar.h"
 #include "ui/products/NodePages.h"
 #include "ui/products/ProductsPane.h"
+#include "ui/runs/RunsPane.h"
+#include "ui/updates/UpdatesPane.h"
 #include "ui/upgrade/UpgradePane.h"
 
 #include <QMenu>
@@ -98,6 +100,12 @@ std::vector<PaneStack::Entry> allPanes(const UiContext& context, NodeActions& no
 std::vector<PaneStack::Entry> sidePanes(const UiContext& context)
 {
     std::vector<PaneStack::Entry> panes;
+    if (context.updates != nullptr) {
+        panes.push_back({QStringLiteral("updatesPane"), Pane::tr("Updates"),
+                         plainPane<UpdatesPane>(context), QStringLiteral("updates")});
+    }
+    panes.push_back({QStringLiteral("runsPane"), Pane::tr("Runs"), plainPane<RunsPane>(context),
+                     QStringLiteral("estate")});
     if (context.certificates != nullptr) {
         panes.push_back({QStringLiteral("allCertificatesPane"),
                          Pane::tr("Certificates of all clusters"),
@@ -105,6 +113,8 @@ std::vector<PaneStack::Entry> sidePanes(const UiContext& context)
     }
     panes.push_back({QStringLiteral("meteringPane"), Pane::tr("Metering"),
                      plainPane<MeteringPane>(context), QStringLiteral("metering")});
+    panes.push_back({QStringLiteral("allActivityPane"), Pane::tr("Activity of all clusters"),
+                     plainPane<ActivityPane>(context), QStringLiteral("estate")});
     if (context.usage != nullptr) { // whether or not that pane is ever opened
         context.usage->setPlace(usagePlace(context));
         context.usage->keepRecording();

@@ -57,19 +57,11 @@ UpgradePane::UpgradePane(const UiContext& context, QWidget* parent)
     connect(m_run, &RunPage::rollbackRequested, this, &UpgradePane::startRollback);
     connect(m_run, &RunPage::closed, this, &UpgradePane::showRuns);
     connect(&context.runs, &service::RunService::runsChanged, this, &UpgradePane::findRun);
-    connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this,
-            &UpgradePane::forgetGone);
 }
 
 ClusterId UpgradePane::shown() const
 {
     return cluster() != nullptr ? cluster()->status()->identity.id : ClusterId{};
-}
-
-UpgradeWizard* UpgradePane::wizard() const
-{
-    const auto kept = m_kept.find(shown());
-    return kept != m_kept.end() ? kept->second.wizard : nullptr;
 }
 
 bool UpgradePane::isRunShown() const
@@ -79,61 +71,34 @@ bool UpgradePane::isRunShown() const
 
 bool UpgradePane::isStaging() const
 {
-    return std::ranges::any_of(m_kept, [](const auto& kept) {
-        return kept.second.wizard != nullptr
-               && kept.second.wizard->controller().staging().isStaging();
-    });
-}
-
-void UpgradePane::forgetGone()
-{
-    std::erase_if(m_kept, [this](const auto& kept) {
-        const bool isGone =
-            !kept.first.isEmpty() && m_context.clusters.service(kept.first) == nullptr;
-        if (isGone) {
-            delete kept.second.wizard;
-        }
-        return isGone;
-    });
+    return m_wizard != nullptr && m_wizard->controller().staging().isStaging();
 }
 
 void UpgradePane::onOtherCluster()
 {
     m_start->setCluster(cluster());
-    if (m_updates != nullptr) {
-        m_updates->setCluster(cluster());
-    }
-    const Kept kept = cluster() != nullptr ? m_kept[shown()] : Kept{};
-    m_run->showRun(kept.run);
-    if (kept.wizard != nullptr) {
-        m_stack->setCurrentWidget(kept.wizard);
-    } else if (kept.run) {
-        m_stack->setCurrentWidget(m_run);
-        findRun();
-    } else {
-        m_stack->setCurrentWidget(m_start);
-        findRun();
-    }
+    m_run->showRun(std::nullopt);
 }
 
 /// Shows the active run, if any, even after a restart: it is what the user came to see.
 void UpgradePane::findRun()
 {
-    m_start->refresh();
+    if (!isPutAside(*this)) {
+        m_start->refresh();
+    }
     if (cluster() == nullptr || wizard() != nullptr) {
         return;
     }
     const auto active = m_context.runs.activeRun(shown());
     // An earlier run's success must not hide one that was started elsewhere.
-    const bool isNew = active && std::exchange(m_kept[shown()].ownSeen, *active) != *active;
+    const bool isNew = active && std::exchange(m_ownSeen, *active) != *active;
     if (m_run->run() && !isNew) {
         return;
     }
-    if (active && active != m_kept[shown()].left) {
+    if (active && active != m_left) {
         showRun(*active);
     } else if (const auto other = service::otherRunUnderWay(*cluster()->status());
-               other && !active
-               && std::exchange(m_kept[shown()].otherSeen, other->id()) != other->id()) {
+               other && !active && std::exchange(m_otherSeen, other->id()) != other->id()) {
         showOtherRun(other->id());
     }
 }
@@ -145,7 +110,6 @@ void UpgradePane::showOtherRun(const RunId& id)
         m_stack->addWidget(m_other);
         connect(m_other, &OtherRunPage::closed, this, &UpgradePane::showRuns);
     }
-    m_kept[shown()].run.reset();
     m_run->showRun(std::nullopt);
     m_stack->setCurrentWidget(m_other);
     m_other->showRun(cluster(), id);
@@ -233,11 +197,17 @@ void UpgradePane::showUpdates()
 
 void UpgradePane::showMainPage()
 {
-    if (m_stack->currentWidget() == m_updates) {
-        onOtherCluster(); // which returns to what was open before
-        if (m_start->isVisible()) {
-            m_start->takeFocus();
-        }
+    if (m_stack->currentWidget() != m_updates) {
+        return;
+    }
+    if (m_wizard != nullptr) {
+        m_stack->setCurrentWidget(m_wizard);
+        return;
+    }
+    m_run->run() ? m_stack->setCurrentWidget(m_run) : m_stack->setCurrentWidget(m_start);
+    findRun();
+    if (m_start->isVisible()) {
+        m_start->takeFocus();
     }
 }
 
@@ -247,26 +217,42 @@ void UpgradePane::startOffer(const service::WorkOffer& offer)
         startEnding(offer.work.kind);
         return;
     }
-    UpgradeController* choices = startMethod(offer.procedure, offer.work.nodes);
+    if (!offer.procedure.isEmpty()) {
+        startWork({offer.procedure, offer.work.nodes, offer.work.to});
+        return;
+    }
+    UpgradeController* choices = startMethod({}, offer.work.nodes);
     if (choices == nullptr) {
         return;
     }
-    if (offer.procedure.isEmpty()) {
-        deliver(makePracticePackage(*cluster(), this), choices,
-                [this, choices](const Result<QString>& path) {
-                    if (!path) {
-                        m_context.dialogs.showError(path.error(), [] {});
-                        return;
-                    }
-                    choices->beginWith(*path);
-                    advanceToPlan(*choices);
-                });
+    deliver(makePracticePackage(*cluster(), this), choices,
+            [this, choices](const Result<QString>& path) {
+                if (!path) {
+                    m_context.dialogs.showError(path.error(), [] {});
+                    return;
+                }
+                choices->beginWith(*path);
+                advanceToPlan(*choices);
+            });
+}
+
+void UpgradePane::startWork(const WorkLink& work)
+{
+    if (wizard() != nullptr && wizard()->controller().isSavedPlan()
+        && !wizard()->controller().staging().isStaging()) {
+        closeWizard(); // it would ignore the choices
+    }
+    UpgradeController* choices = startMethod(work.procedure, work.nodes);
+    if (choices == nullptr) {
         return;
     }
-    if (!offer.work.to.isEmpty()) {
-        choices->setParameter(QStringLiteral("version"), offer.work.to);
+    if (!work.version.isEmpty()) {
+        choices->setParameter(QStringLiteral("version"), work.version);
     }
-    advanceToPlan(*choices);
+    choices->choosePackages(work.packages);
+    if (!work.stopsAtOptions) {
+        advanceToPlan(*choices);
+    }
 }
 
 /// The stopped run stays as it is until the rollback starts.
@@ -288,16 +274,16 @@ void UpgradePane::startRollback()
 
 void UpgradePane::openWizard(const std::optional<service::PlanRequest>& preset)
 {
-    const ClusterId id = shown();
     auto* wizard = new UpgradeWizard(m_context, *cluster(), m_stack, preset);
-    m_kept[id] = {.wizard = wizard};
+    m_wizard = wizard;
+    m_left.reset();
+    m_ownSeen = m_otherSeen = {};
     m_run->showRun(std::nullopt);
     m_stack->addWidget(wizard);
-    connect(wizard, &UpgradeWizard::started, this,
-            [this, id](const RunId& run) { onStarted(id, run); });
+    connect(wizard, &UpgradeWizard::started, this, &UpgradePane::onStarted);
     connect(wizard, &UpgradeWizard::reconnectRequested, this,
             [this] { Q_EMIT linkChosen(QStringLiteral("trust")); });
-    connect(wizard, &UpgradeWizard::closed, this, [this, id] { closeWizard(id); });
+    connect(wizard, &UpgradeWizard::closed, this, &UpgradePane::closeWizard);
     connect(&wizard->controller(), &UpgradeController::changed, this, [this] {
         const bool stages = isStaging();
         if (std::exchange(m_wasStaging, stages) && !stages) {
@@ -345,16 +331,16 @@ void UpgradePane::offerPlan(const procedure::Plan& plan)
 
 void UpgradePane::openAtPlan(const service::PlanRequest& preset)
 {
-    closeWizard(shown());
+    closeWizard();
     openWizard(preset);
     m_stack->setCurrentWidget(wizard());
     wizard()->takeFocus();
     advanceToPlan(wizard()->controller());
 }
 
-void UpgradePane::closeWizard(const ClusterId& id)
+void UpgradePane::closeWizard()
 {
-    UpgradeWizard* wizard = std::exchange(m_kept[id].wizard, nullptr);
+    UpgradeWizard* wizard = std::exchange(m_wizard, nullptr);
     if (wizard == nullptr) {
         return;
     }
@@ -366,16 +352,12 @@ void UpgradePane::closeWizard(const ClusterId& id)
     wizard->deleteLater();
 }
 
-/// The response may arrive after the user has switched clusters.
-void UpgradePane::onStarted(const ClusterId& id, const RunId& run)
+void UpgradePane::onStarted(const RunId& run)
 {
-    closeWizard(id);
-    m_kept[id].run = run;
-    if (id == shown()) {
-        showRun(run);
-        if (isVisible()) {
-            m_run->takeFocus();
-        }
+    closeWizard();
+    showRun(run);
+    if (isVisible()) {
+        m_run->takeFocus();
     }
 }
 
@@ -386,8 +368,7 @@ void UpgradePane::showRuns()
     if (wizard() != nullptr && m_stack->currentWidget() == wizard()) {
         return;
     }
-    m_kept[shown()].run.reset();
-    m_kept[shown()].left = m_context.runs.activeRun(shown());
+    m_left = m_context.runs.activeRun(shown());
     m_run->showRun(std::nullopt);
     m_stack->setCurrentWidget(m_start);
     m_start->refresh();
@@ -406,9 +387,8 @@ void UpgradePane::showRun(const RunId& id)
     }
     const bool hadFocus = isAncestorOf(window()->focusWidget());
     if (wizard() != nullptr && m_context.runs.activeRun(shown()) == id) {
-        closeWizard(shown()); // its plan is now running, or can no longer run
+        closeWizard(); // its plan is now running, or can no longer run
     }
-    m_kept[shown()].run = id;
     m_run->showRun(id);
     m_stack->setCurrentWidget(m_run);
     if (hadFocus) {

@@ -4,8 +4,7 @@
 #include "core/service/plan/UpgradeService.h"
 #include "core/service/work/Offers.h"
 #include "ui/cluster/Pane.h"
-
-#include <map>
+#include "ui/cluster/WorkLink.h"
 
 namespace quorate::ui {
 
@@ -18,8 +17,7 @@ class UpgradeController;
 class UpgradeWizard;
 
 /// Packages & upgrade: staged packages and past runs, the wizard, and the view of an active run.
-/// Each cluster has its own wizard, which keeps its input and continues staging while another
-/// cluster is shown.
+/// The wizard keeps its input and continues staging while another cluster is shown.
 class UpgradePane final : public Pane {
     Q_OBJECT
 
@@ -30,6 +28,7 @@ public:
     void startWizard();
     /// Opens the wizard at the options of this method. Null if other work is shown instead.
     UpgradeController* startMethod(const ProcedureId& method, const std::vector<NodeId>& nodes);
+    void startWork(const WorkLink& work);
     void startEnding(procedure::WorkKind ending); ///< at its plan
     void startRestart();                          ///< of all nodes, at its plan
     void showUpdates();                           ///< of each host
@@ -42,38 +41,33 @@ public:
     void showRun(const RunId& id);
     void showRuns();        ///< the list, unless the wizard is open
     void showObligations(); ///< of the run that is shown
-    /// The current cluster's wizard; null if it is not open.
-    [[nodiscard]] UpgradeWizard* wizard() const;
+    /// Null if it is not open.
+    [[nodiscard]] UpgradeWizard* wizard() const { return m_wizard; }
     [[nodiscard]] RunPage& runPage() { return *m_run; }
     [[nodiscard]] bool isRunShown() const; ///< whether the run page is the current page
-    [[nodiscard]] bool isStaging() const;  ///< on any cluster
+    [[nodiscard]] bool isStaging() const;
+    [[nodiscard]] bool holdsWork() const override { return m_wizard != nullptr; }
 
 protected:
     void refresh() override;
     void onOtherCluster() override;
 
 private:
-    /// What a person left open on one cluster.
-    struct Kept {
-        UpgradeWizard* wizard = nullptr;
-        std::optional<RunId> run{};
-        std::optional<RunId> left{}; ///< the active run, if the user left it for the list of runs
-        RunId ownSeen{};             ///< the active run that was last shown
-        RunId otherSeen{};           ///< the colleague's run that was last shown unasked
-    };
     [[nodiscard]] ClusterId shown() const; ///< empty: none
     void findRun();
     void showOtherRun(const RunId& id);
-    void forgetGone();
     void startRollback();
     void startOffer(const service::WorkOffer& offer);
     void openWizard(const std::optional<service::PlanRequest>& preset = {});
     void openAtPlan(const service::PlanRequest& preset);
-    void closeWizard(const ClusterId& id);
-    void onStarted(const ClusterId& id, const RunId& run);
+    void closeWizard();
+    void onStarted(const RunId& run);
 
     const UiContext& m_context;
-    std::map<ClusterId, Kept> m_kept;
+    UpgradeWizard* m_wizard = nullptr;
+    std::optional<RunId> m_left; ///< the active run, if the user left it for the list of runs
+    RunId m_ownSeen;             ///< the active run that was last shown
+    RunId m_otherSeen;           ///< the colleague's run that was last shown unasked
     PageStack* m_stack = nullptr;
     StartPage* m_start = nullptr;
     RunPage* m_run = nullptr;

@@ -5,6 +5,7 @@ quorate_test(NAME ui_window LABEL ui GUI SHARDS 2 TIMEOUT 600
     ../../unit/run/RunPlans.cpp
     ActivityTest.cpp
     AlertsTest.cpp
+    AllUpdatesTest.cpp
     ByKeyboardTest.cpp
     ConnectTest.cpp
     DiscoverTest.cpp
@@ -22,6 +23,7 @@ quorate_test(NAME ui_window LABEL ui GUI SHARDS 2 TIMEOUT 600
     MembersTest.cpp
     NodeChoiceTest.cpp
     OtherRunTest.cpp
+    OwnPanesTest.cpp
     PanesTest.cpp
     ProductsTest.cpp
     ProgramTest.cpp
@@ -31,9 +33,11 @@ quorate_test(NAME ui_window LABEL ui GUI SHARDS 2 TIMEOUT 600
     RunLanesTest.cpp
     RunPageTest.cpp
     RunRecoveryTest.cpp
+    RunsPageTest.cpp
     SavedPlanTest.cpp
     ServicesTest.cpp
     ShellTest.cpp
+    SidebarTest.cpp
     SshHostsTest.cpp
     SupportTest.cpp
     TasksTest.cpp

@@ -19,6 +19,7 @@ struct Column {
     std::function<Glyph(const Row&)> trailingGlyph = {};
     std::function<QString(const Row&)> toolTip = {};
     std::function<qint64(const Row&)> ageMs = {};
+    std::function<Tick(const Row&)> tick = {}; ///< only in the first column
 };
 
 /// A table of values. `setRows` takes a whole snapshot, diffs it by row id and signals only the
@@ -69,6 +70,7 @@ protected:
         case Qt::ToolTipRole:
             return declared.toolTip ? QVariant(declared.toolTip(value)) : QVariant();
         case AgeRole: return declared.ageMs ? QVariant(declared.ageMs(value)) : QVariant();
+        case TickRole: return declared.tick ? QVariant(int(declared.tick(value))) : QVariant();
         default: return {};
         }
     }
@@ -86,7 +88,7 @@ protected:
             const Column<Row>& each = m_declared[size_t(column)];
             if (differs(each.text) || differs(each.tone) || differs(each.glyph)
                 || differs(each.trailingGlyph) || differs(each.toolTip) || differs(each.ageMs)
-                || differs(each.sortValue)) {
+                || differs(each.sortValue) || differs(each.tick)) {
                 columns.push_back(column);
             }
         }

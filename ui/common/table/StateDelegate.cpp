@@ -3,6 +3,8 @@
 
 #include "ui/common/table/TableModel.h"
 
+#include <QApplication>
+#include <QMouseEvent>
 #include <QPainter>
 
 #include <cmath>
@@ -12,6 +14,8 @@ namespace {
 
 constexpr int kPadding = 10;
 constexpr int kGlyphGap = 6;
+constexpr int kTickSize = 14;
+constexpr int kTickGap = 8;
 
 double widestFigure(const QFontMetricsF& metrics)
 {
@@ -122,7 +126,9 @@ void StateDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                                    rect.width(), rect.height())
                           : rect;
     };
-    const QRectF inner = cell.adjusted(m_theme.px(kPadding), 0, -m_theme.px(kPadding), -1);
+    const QRectF inner =
+        cell.adjusted(m_theme.px(kPadding) + tickRoom(index), 0, -m_theme.px(kPadding), -1);
+    paintTick(*painter, option, index);
     painter->setFont(m_theme.font(TextStyle(index.data(StyleRole).toInt())));
     painter->setPen(color);
     const QFontMetricsF metrics(painter->font());
@@ -159,13 +165,60 @@ void StateDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     painter->restore();
 }
 
+int StateDelegate::tickRoom(const QModelIndex& index) const
+{
+    const bool hasTick = index.column() == 0 && Tick(index.data(TickRole).toInt()) != Tick::None;
+    return hasTick ? m_theme.px(kTickSize + kTickGap) : 0;
+}
+
+void StateDelegate::paintTick(QPainter& painter, const QStyleOptionViewItem& option,
+                              const QModelIndex& index) const
+{
+    if (tickRoom(index) == 0) {
+        return;
+    }
+    const auto tick = Tick(index.data(TickRole).toInt());
+    const int size = m_theme.px(kTickSize);
+    QStyleOptionButton box;
+    box.palette = option.palette;
+    box.rect = QStyle::visualRect(option.direction, option.rect,
+                                  QRect(option.rect.left() + m_theme.px(kPadding),
+                                        option.rect.center().y() - size / 2, size, size));
+    box.state = tick == Tick::On ? QStyle::State_On : QStyle::State_Off;
+    box.state.setFlag(QStyle::State_Enabled, tick != Tick::Locked);
+    constexpr double kLockedOpacity = 0.4;
+    painter.setOpacity(tick == Tick::Locked ? kLockedOpacity : 1);
+    QApplication::style()->drawPrimitive(QStyle::PE_IndicatorCheckBox, &box, &painter);
+    painter.setOpacity(1);
+}
+
+bool StateDelegate::editorEvent(QEvent* event, QAbstractItemModel* /*model*/,
+                                const QStyleOptionViewItem& option, const QModelIndex& index)
+{
+    const bool isRelease = event->type() == QEvent::MouseButtonRelease;
+    if (tickRoom(index) == 0 || (!isRelease && event->type() != QEvent::MouseButtonDblClick)) {
+        return false;
+    }
+    QRect target = option.rect;
+    target.setWidth(m_theme.px(kPadding) + tickRoom(index));
+    const auto* mouse = static_cast<QMouseEvent*>(event);
+    if (mouse->button() != Qt::LeftButton
+        || !QStyle::visualRect(option.direction, option.rect, target).contains(mouse->pos())) {
+        return false;
+    }
+    if (isRelease) {
+        Q_EMIT tickClicked(index);
+    }
+    return true; // a double click on the box does not activate the row
+}
+
 QSize StateDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const
 {
     const QFontMetricsF metrics(m_theme.font(TextStyle(index.data(StyleRole).toInt())));
     const QString text = index.data(Qt::DisplayRole).toString();
     const bool isNumeric = index.data(NumericRole).toBool();
     const double width = isNumeric ? tabularWidth(metrics, text) : metrics.horizontalAdvance(text);
-    double margins = 2 * m_theme.px(kPadding);
+    double margins = 2 * m_theme.px(kPadding) + tickRoom(index);
     for (const int role : {int(GlyphRole), int(TrailingGlyphRole)}) {
         if (glyphOf(index, role) != Glyph::None) {
             margins += m_theme.glyphSize() + m_theme.px(kGlyphGap);

@@ -19,7 +19,18 @@ public:
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option,
                                  const QModelIndex& index) const override;
 
+Q_SIGNALS:
+    void tickClicked(const QModelIndex& index);
+
+protected:
+    bool editorEvent(QEvent* event, QAbstractItemModel* model, const QStyleOptionViewItem& option,
+                     const QModelIndex& index) override;
+
 private:
+    [[nodiscard]] int tickRoom(const QModelIndex& index) const; ///< 0 if the cell has no check box
+    void paintTick(QPainter& painter, const QStyleOptionViewItem& option,
+                   const QModelIndex& index) const;
+
     const Theme& m_theme;
 };
 

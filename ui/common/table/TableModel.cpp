@@ -133,6 +133,11 @@ QVariant TableModel::data(const QModelIndex& index, int role) const
         const QString word = glyph.isValid() ? glyphWord(Glyph(glyph.toInt())) : QString();
         return word.isEmpty() ? text : text + QStringLiteral(", ") + word;
     }
+    case Qt::CheckStateRole: { // for screen readers
+        const auto tick = Tick(cell(index.row(), index.column(), TickRole).toInt());
+        const Qt::CheckState state = tick == Tick::On ? Qt::Checked : Qt::Unchecked;
+        return tick == Tick::None ? QVariant() : QVariant(state);
+    }
     case Qt::DisplayRole:
     case Qt::ToolTipRole: {
         const QVariant value = cell(index.row(), index.column(), role);

@@ -20,7 +20,11 @@ enum TableRole {
     StyleRole,         ///< int of TextStyle
     NumericRole,       ///< true: right aligned, tabular figures
     TrailingGlyphRole, ///< int of Glyph, after the text (leader's star)
+    TickRole,          ///< int of Tick
 };
+
+/// A check box before a cell's text. A locked one is off, and cannot be ticked.
+enum class Tick : std::uint8_t { None, Off, On, Locked };
 
 struct ColumnInfo {
     QString id{}; ///< stable: names the column in the remembered layout and in CSV

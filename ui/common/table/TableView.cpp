@@ -61,6 +61,8 @@ TableView::TableView(const Theme& theme, QWidget* parent)
     connect(this, &QAbstractItemView::activated, this, [this](const QModelIndex& index) {
         Q_EMIT idActivated(index.data(IdRole).toString());
     });
+    connect(m_delegate, &StateDelegate::tickClicked, this,
+            [this](const QModelIndex& index) { toggleTicks({index}); });
     connect(&theme, &Theme::changed, this, &TableView::applyTheme);
     applyTheme();
 }
@@ -468,6 +470,23 @@ void TableView::resizeEvent(QResizeEvent* event)
     }
 }
 
+bool TableView::toggleTicks(const QModelIndexList& cells)
+{
+    QStringList ids;
+    bool isAnyOff = false;
+    for (const QModelIndex& cell : cells) {
+        if (const auto tick = Tick(cell.data(TickRole).toInt());
+            tick == Tick::On || tick == Tick::Off) {
+            ids.append(cell.data(IdRole).toString());
+            isAnyOff = isAnyOff || tick == Tick::Off;
+        }
+    }
+    if (!ids.isEmpty()) {
+        Q_EMIT ticksChosen(ids, isAnyOff);
+    }
+    return !ids.isEmpty();
+}
+
 void TableView::openRowMenu(const QPoint& globalPosition)
 {
     auto* menu = new QMenu(this);
@@ -504,6 +523,10 @@ void TableView::keyPressEvent(QKeyEvent* event)
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (isEnter && !chosenId().isEmpty()) {
         Q_EMIT idActivated(chosenId());
+        return;
+    }
+    if (event->key() == Qt::Key_Space && event->modifiers() == Qt::NoModifier
+        && selectionModel() != nullptr && toggleTicks(selectionModel()->selectedRows())) {
         return;
     }
     QTableView::keyPressEvent(event);

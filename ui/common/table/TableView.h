@@ -69,6 +69,8 @@ Q_SIGNALS:
     void selectedIdsChanged();
     void idActivated(const QString& id); ///< Enter or double click
     void emptyActionChosen();
+    /// A click on a row's check box, or Space on the selected rows. The model is not changed.
+    void ticksChosen(const QStringList& ids, bool isOn);
 
 protected:
     void selectionChanged(const QItemSelection& selected,
@@ -89,6 +91,7 @@ private:
     void dropSpareColumns();
     void spreadColumns();
     void keepHeight();
+    bool toggleTicks(const QModelIndexList& cells); ///< false if none of them can be ticked
     void openRowMenu(const QPoint& globalPosition);
     [[nodiscard]] QList<int> shownColumns() const; ///< logical indexes, in display order
     [[nodiscard]] QList<int> rowsToCopy() const;

@@ -105,9 +105,9 @@ void PlanDetails::refresh()
         return;
     }
     refreshCommands();
-    const UpdatesByNode updates = procedure::plannedUpdates(*plan);
-    const auto packages = sharedUpdates(updates).size();
-    m_updates->setUpdates(updates);
+    const UpdateRows updates = updateRows(procedure::plannedUpdates(*plan));
+    const auto packages = updates.size();
+    m_updates->setRows(updates);
     m_packagesFold->setTitle(Text::tr("%n packages", "%n package", packages).translated());
     m_packagesFold->setVisible(packages > 0);
     m_notes->setItems(planNotes(*plan, m_controller.admission()));

@@ -123,6 +123,7 @@ std::vector<KeyValueItem> planFacts(const UpgradeController& wizard, const proce
     std::vector<KeyValueItem> facts{
         {PlanPage::tr("Method"), summary.method.translated()},
         {PlanPage::tr("Order"), summary.order.translated()},
+        {PlanPage::tr("Left out"), translated(summary.leftOut).join(u'\n')},
         {PlanPage::tr("Users"), summary.users.translated(), TextStyle::Body,
          hurts ? Tone::Warn : Tone::Plain, hurts ? Glyph::Triangle : Glyph::None},
         {PlanPage::tr("If it fails"), summary.ifItFails.translated()},

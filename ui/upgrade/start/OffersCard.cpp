@@ -86,12 +86,14 @@ void OffersCard::showCluster(service::ClusterService* cluster, bool mayStart)
     const bool hasRepositories =
         m_context.updates != nullptr && service::listsUpdates(cluster->platform().capabilities());
     m_cluster = status->identity.id;
+    m_name = status->identity.name;
     std::vector<WorkOffer> offers;
     if (hasRepositories) {
         const UpdateSurvey& hosts = m_context.updates->of(m_cluster);
         offers = service::offersFor(*status->snapshot, hosts,
-                                    m_context.upgrades.procedures(status->identity.system), now);
-        m_state->setText(m_isRefreshing
+                                    m_context.upgrades.procedures(status->identity.system), now,
+                                    cluster->clusterFile().excludedPackages);
+        m_state->setText(isRefreshing()
                              ? tr("Refreshing the package indexes…")
                              : product::repositoryState(hosts, !offers.empty(), now).translated());
         m_state->setTone(product::blockedFixesText(hosts).isEmpty() ? Tone::Muted : Tone::Warn);
@@ -111,7 +113,7 @@ void OffersCard::showCluster(service::ClusterService* cluster, bool mayStart)
     setStyleProperty(*m_refresh, "kind",
                      m_needsRefresh ? QStringLiteral("primary") : QStringLiteral("link"));
     m_footer->setVisible(hasRepositories);
-    m_refresh->setEnabled(!status->readOnly && !m_isRefreshing);
+    m_refresh->setEnabled(hasRepositories && !status->readOnly && !isRefreshing());
     m_rows->setEnabled(mayStart);
     m_rows->setVisible(!offers.empty());
     setVisible(hasRepositories || !offers.empty());
@@ -168,15 +170,23 @@ void OffersCard::addButton(QGridLayout& row, const WorkOffer& offer, bool isFirs
     row.addWidget(button, 0, std::max(row.columnCount(), kFirstButtonColumn), 2, 1);
 }
 
+bool OffersCard::isRefreshing() const
+{
+    return m_refreshing.contains(m_cluster)
+           || m_context.updates->activityOf(m_cluster)
+                  == service::UpdateWatch::Activity::Refreshing;
+}
+
 void OffersCard::refreshIndexes()
 {
-    m_isRefreshing = true;
+    m_refreshing.insert(m_cluster);
     m_refresh->setEnabled(false);
     deliver(m_context.upgrades.updates(m_cluster, /*refreshesIndex=*/true), this,
-            [this, cluster = m_cluster](const Result<UpdateSurvey>& hosts) {
-                m_isRefreshing = false;
+            [this, cluster = m_cluster, name = m_name](const Result<UpdateSurvey>& hosts) {
+                m_refreshing.erase(cluster);
+                // By now, another cluster may be shown.
                 hosts ? m_context.updates->note(cluster, *hosts)
-                      : m_context.dialogs.showError(hosts.error(), [] {});
+                      : m_context.dialogs.showError(hosts.error().withContext(name), [] {});
             });
 }
 

@@ -7,6 +7,8 @@
 
 #include <QWidget>
 
+#include <set>
+
 class QGridLayout;
 class QPushButton;
 
@@ -33,18 +35,20 @@ private:
     void setOffers(std::vector<service::WorkOffer> offers);
     [[nodiscard]] QGridLayout* addRow(const service::WorkOffer& offer);
     void addButton(QGridLayout& row, const service::WorkOffer& offer, bool isFirst);
+    [[nodiscard]] bool isRefreshing() const;
     void refreshIndexes();
 
     const UiContext& m_context;
     ClusterId m_cluster;
+    QString m_name;
     std::vector<service::WorkOffer> m_offers;
     Card* m_card;
     QWidget* m_rows;
     QWidget* m_footer;
     TextLabel* m_state;
     QPushButton* m_refresh = nullptr;
-    bool m_needsRefresh = false; ///< there is no offer, and an index is missing or old
-    bool m_isRefreshing = false;
+    bool m_needsRefresh = false;      ///< there is no offer, and an index is missing or old
+    std::set<ClusterId> m_refreshing; ///< at the request of this card
 };
 
 } // namespace quorate::ui

@@ -5,6 +5,7 @@
 #include "core/service/alert/UpdateWatch.h"
 #include "core/service/plan/Patching.h"
 #include "core/service/plan/UpgradeService.h"
+#include "ui/cluster/ExclusionActions.h"
 #include "ui/cluster/UpdatesCard.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
@@ -13,6 +14,8 @@
 #include "ui/common/widget/HeadlineBar.h"
 #include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
+
+#include <QCheckBox>
 
 namespace quorate::ui {
 namespace {
@@ -101,6 +104,15 @@ UpdatesPage::UpdatesPage(const UiContext& context, QWidget* parent)
     card->add(m_table);
     column->addWidget(card);
     m_updates = new UpdatesCard(theme, tr("Pending updates"), this);
+    m_updates->table().setObjectName(QStringLiteral("pendingUpdatesTable"));
+    m_updates->table().setRowMenu([this](QMenu& menu, const QStringList& ids) {
+        if (cluster() != nullptr) {
+            addExclusionItem(menu, m_context, cluster()->status()->identity.id,
+                             m_updates->packagesOf(ids));
+        }
+    });
+    m_securityOnly = m_updates->offerChoice(this);
+    column->addWidget(m_securityOnly);
     column->addWidget(m_updates);
     m_differencesCard = new Card(theme, tr("Differences between hosts"), this);
     m_differences =
@@ -130,6 +142,7 @@ void UpdatesPage::onOtherCluster()
 {
     m_refreshesIndex = false;
     m_survey.forget();
+    m_updates->setChoice({});
     showSurvey();
 }
 
@@ -154,24 +167,48 @@ void UpdatesPage::refresh()
                             refresh();
                         },
                         Beside, readOnly, mayChange}};
-    if (const QString hosts = hostsToPatch().join(u',');
-        !m_procedure.isEmpty() && !hosts.isEmpty()) {
+    if (!m_procedure.isEmpty() && !hostsToPatch().isEmpty()) {
         actions.push_back(
-            {QStringLiteral("patchHostsButton"), tr("Patch hosts…"),
-             [this, hosts] {
-                 Q_EMIT linkChosen(QStringLiteral("plan:%1:%2").arg(m_procedure.value, hosts));
-             },
+            {QStringLiteral("patchHostsButton"), tr("Patch hosts…"), [this] { patchHosts(); },
              Primary, tr("Creates a plan for the selected hosts, or else for those that need it"),
              mayChange});
     }
+    if (cluster() != nullptr) {
+        actions.push_back(exclusionsAction(m_context, cluster()->status()->identity.id));
+        if (const QStringList now = cluster()->clusterFile().excludedPackages;
+            std::exchange(m_excluded, now) != now) {
+            showPackages();
+        }
+    }
     m_headline->setActions(std::move(actions));
+}
+
+void UpdatesPage::patchHosts()
+{
+    WorkLink link{
+        .procedure = m_procedure, .packages = m_updates->choice(), .stopsAtOptions = true};
+    for (const QString& host : hostsToPatch()) {
+        link.nodes.push_back(NodeId{host});
+    }
+    m_updates->setChoice({}); // it applies once
+    Q_EMIT linkChosen(link.target());
+}
+
+UpdateSurvey UpdatesPage::knownHosts() const
+{
+    return m_survey.error() ? UpdateSurvey() : m_survey.value().value_or(UpdateSurvey());
+}
+
+void UpdatesPage::showPackages()
+{
+    m_updates->setRows(updateRows(knownHosts(), m_excluded, m_context.clock.now()));
+    m_securityOnly->setVisible(!m_updates->isHidden() || m_securityOnly->isChecked());
 }
 
 void UpdatesPage::showSurvey()
 {
     const TimePoint now = m_context.clock.now();
-    const UpdateSurvey hosts =
-        m_survey.error() ? UpdateSurvey() : m_survey.value().value_or(UpdateSurvey());
+    const UpdateSurvey hosts = knownHosts();
     const bool isUrgent = !product::patchNews(hosts, now).parts().isEmpty();
     m_headline->setContent(
         {isUrgent ? Glyph::Triangle : Glyph::None, Tone::Warn,
@@ -184,7 +221,7 @@ void UpdatesPage::showSurvey()
     }
     m_model->setRows(hosts);
     m_table->fitHeight(std::clamp(m_model->rowCount(), 2, kUpdateHostRowsMax));
-    m_updates->setUpdates(product::pendingUpdates(hosts));
+    showPackages();
     TextList differences;
     std::ranges::transform(product::differencesBetween(hosts), std::back_inserter(differences),
                            &product::VersionDifference::text);

@@ -6,6 +6,8 @@
 #include "ui/cluster/Reading.h"
 #include "ui/common/table/SnapshotTableModel.h"
 
+class QCheckBox;
+
 namespace quorate::ui {
 
 class Card;
@@ -30,6 +32,9 @@ protected:
 
 private:
     void showSurvey();
+    void showPackages();
+    void patchHosts();
+    [[nodiscard]] UpdateSurvey knownHosts() const;
     /// The selected hosts, or else those that need it.
     [[nodiscard]] QStringList hostsToPatch() const;
 
@@ -39,6 +44,8 @@ private:
     TableView* m_table = nullptr;
     SnapshotTableModel<HostUpdates>* m_model = nullptr;
     UpdatesCard* m_updates = nullptr;
+    QCheckBox* m_securityOnly = nullptr;
+    QStringList m_excluded; ///< the lasting exclusions that are shown
     Card* m_differencesCard = nullptr;
     CodeView* m_differences = nullptr;
     ProcedureId m_procedure{};     ///< empty: the system has none for patching

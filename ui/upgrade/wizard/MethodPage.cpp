@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/VisibleText.h"
 #include "core/procedure/Duration.h"
+#include "core/service/alert/UpdateWatch.h"
+#include "ui/cluster/UpdatesCard.h"
 #include "ui/common/ErrorText.h"
 #include "ui/common/Format.h"
+#include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Layouts.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/upgrade/wizard/MethodChoice.h"
 #include "ui/upgrade/wizard/WizardPages.h"
@@ -97,6 +101,7 @@ MethodPage::MethodPage(const UiContext& context, UpgradeController& controller, 
     m_nodesRow = new FlowLayout(theme().px(16));
     m_nodesCard->content()->addLayout(m_nodesRow);
     m_column->addWidget(m_nodesCard);
+    m_column->addWidget(makePackages());
     m_parametersCard = new Card(theme(), tr("Options"), this);
     m_parametersCard->hide();
     m_column->addWidget(m_parametersCard);
@@ -158,6 +163,32 @@ QWidget* MethodPage::makeMethods()
     details->add(m_facts);
     card->add(details);
     return card;
+}
+
+QWidget* MethodPage::makePackages()
+{
+    m_packagesPart = new QWidget(this);
+    m_packages = new UpdatesCard(theme(), tr("Packages"), m_packagesPart);
+    m_packages->table().setObjectName(QStringLiteral("wizardPackagesTable"));
+    auto* column = flushLayout<QVBoxLayout>(m_packagesPart, theme().px(8));
+    column->addWidget(m_packages->offerChoice(m_packagesPart));
+    column->addWidget(m_packages);
+    connect(m_packages, &UpdatesCard::choiceChanged, this,
+            [this] { m_controller.choosePackages(m_packages->choice()); });
+    return m_packagesPart;
+}
+
+void MethodPage::showPackages()
+{
+    const bool isOffered = m_controller.offersPackageChoice();
+    m_packagesPart->setVisible(isOffered);
+    m_packages->setChoice(m_controller.packageChoice());
+    if (isOffered && m_context.updates != nullptr) {
+        const service::ClusterService& cluster = m_controller.cluster();
+        m_packages->setRows(updateRows(m_context.updates->of(cluster.status()->identity.id),
+                                       cluster.clusterFile().excludedPackages,
+                                       m_context.clock.now()));
+    }
 }
 
 void MethodPage::showNodes()
@@ -250,6 +281,7 @@ void MethodPage::refresh()
     m_title->setText(method != nullptr ? method->title.translated() : tr("Choose a method"));
     m_methodsFold->setPinned(method == nullptr || m_isChoosing);
     showNodes();
+    showPackages();
     showParameters(method);
     for (const auto& [id, row] : m_rows) {
         if (method != nullptr && method->id == id) {

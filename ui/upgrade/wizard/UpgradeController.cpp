@@ -98,6 +98,8 @@ service::PlanRequest UpgradeController::request() const
         request.nodes = chosenNodes();
     }
     request.window = m_window;
+    request.securityOnly = m_packageChoice.securityOnly;
+    request.excluded = m_packageChoice.leftOut;
     return request;
 }
 
@@ -165,6 +167,7 @@ void UpgradeController::chooseMethod(const ProcedureId& id)
                 offer.latest().isEmpty() ? offer.beyondSeries() : offer.latest();
         }
         m_nodes.reset();
+        m_packageChoice = {};
         dropFrom(Page::Plan);
         Q_EMIT changed();
     }
@@ -176,6 +179,7 @@ void UpgradeController::beginWithMethod(const ProcedureId& id)
         && std::ranges::count(m_methods, id, &procedure::Procedure::id) > 0) {
         chooseMethod(id);
         m_nodes.reset(); // they were chosen for an earlier request
+        m_packageChoice = {};
         showOptions();
     }
 }
@@ -185,6 +189,7 @@ void UpgradeController::beginWithFile()
     if (method() == nullptr || !method()->needsPackage) {
         m_method = service::procedureForPackage(m_methods, m_cluster.status()->identity);
         m_parameters.clear();
+        m_packageChoice = {};
     }
     m_page = m_method ? Page::Package : firstPage();
     Q_EMIT changed();
@@ -233,6 +238,20 @@ void UpgradeController::chooseNodes(const std::vector<NodeId>& nodes)
 {
     if (!choosableNodes().empty()) {
         m_nodes = nodes;
+        showOptions();
+    }
+}
+
+bool UpgradeController::offersPackageChoice() const
+{
+    return method() != nullptr && method()->work.kind == procedure::WorkKind::Patch
+           && !isSavedPlan() && service::listsUpdates(m_cluster.platform().capabilities());
+}
+
+void UpgradeController::choosePackages(const PackageChoice& choice)
+{
+    if (choice != m_packageChoice) {
+        m_packageChoice = choice;
         showOptions();
     }
 }

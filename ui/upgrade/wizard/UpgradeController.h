@@ -4,6 +4,7 @@
 #include "core/product/VersionOffers.h"
 #include "core/service/cluster/ClusterService.h"
 #include "core/service/work/WorkDriver.h"
+#include "ui/cluster/WorkLink.h"
 #include "ui/context/UiContext.h"
 #include "ui/upgrade/wizard/WizardPackage.h"
 
@@ -69,6 +70,10 @@ public:
     /// Those of `choosableNodes` that the run is for.
     [[nodiscard]] std::vector<NodeId> chosenNodes() const;
     void chooseNodes(const std::vector<NodeId>& nodes);
+    /// Whether the method is a patch, whose updates can be chosen.
+    [[nodiscard]] bool offersPackageChoice() const;
+    [[nodiscard]] const PackageChoice& packageChoice() const { return m_packageChoice; }
+    void choosePackages(const PackageChoice& choice); ///< until a method is chosen or begun
     /// What the method can install from the hosts' repositories, as last read.
     [[nodiscard]] product::VersionOffer versionOffer() const;
     /// Empty if the method is for the whole cluster.
@@ -146,6 +151,7 @@ private:
     std::optional<ProcedureId> m_method;
     std::map<QString, QString> m_parameters;    ///< where they differ from the defaults
     std::optional<std::vector<NodeId>> m_nodes; ///< nullopt: all
+    PackageChoice m_packageChoice;
     std::vector<procedure::Method> m_comparison;
     int m_comparisons = 0; ///< only the latest one counts
     procedure::Window m_window;

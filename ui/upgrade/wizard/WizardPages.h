@@ -22,6 +22,7 @@ class Fold;
 class KeyValueList;
 class ProgressRow;
 class TextLabel;
+class UpdatesCard;
 
 [[nodiscard]] QString rangeText(const VersionRange& range);
 
@@ -79,7 +80,9 @@ private:
         TextLabel* traits = nullptr;
     };
     QWidget* makeMethods();
+    QWidget* makePackages();
     void showNodes();
+    void showPackages();
     void showParameters(const procedure::Procedure* method);
 
     std::map<ProcedureId, Row> m_rows;
@@ -90,6 +93,8 @@ private:
     Card* m_nodesCard = nullptr;
     QLayout* m_nodesRow = nullptr;
     std::map<NodeId, QCheckBox*> m_nodeChecks;
+    QWidget* m_packagesPart = nullptr;
+    UpdatesCard* m_packages = nullptr;
     Card* m_parametersCard = nullptr;
     QWidget* m_parameters = nullptr;
     ProcedureId m_shownMethod{};
