@@ -4,6 +4,7 @@
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/SecretInput.h"
 #include "app/quoratectl/commands/SystemCommands.h"
+#include "app/quoratectl/commands/estate/ShareCommands.h"
 #include "app/quoratectl/commands/task/TaskCommands.h"
 #include "core/base/TypedAddress.h"
 #include "core/domain/PlatformFacts.h"
@@ -34,10 +35,33 @@ bool isStillListing(const service::ClusterStatus& status)
     });
 }
 
+Async<service::StatusPtr> look(service::ClusterService& cluster, int left)
+{
+    return andThen(cluster.refresh(), [&cluster, left](const service::StatusPtr& status) {
+        return left > 1 && isStillListing(*status) ? look(cluster, left - 1)
+                                                   : ready<service::StatusPtr>(status);
+    });
+}
+
+ClusterId idOfFile(const service::ClusterRegistry& clusters, const ClusterFile& file)
+{
+    const auto known = service::knownFor(clusters, file);
+    return known ? known->id : service::clusterIdOf(file);
+}
+
 /// A password for such a cluster answers a prompt; it is no reason to connect again.
 bool isOverSsh(const Result<std::optional<store::ClusterProfile>>& profile)
 {
     return profile && *profile && factsOf((*profile)->file.platform).usesSsh;
+}
+
+Text choiceAdvice(const CommandSpec& command)
+{
+    const bool takesAll = std::ranges::any_of(command.options, [](const OptionSpec& option) {
+        return qstrcmp(option.name, "--all") == 0;
+    });
+    return takesAll ? Text::tr("Choose one with --cluster FILE, ID or NAME, or add --all")
+                    : Text::tr("Choose one with --cluster FILE, ID or NAME");
 }
 
 /// The options of all platforms for which `fits` returns true.
@@ -132,7 +156,7 @@ Result<std::optional<ClusterId>> Session::namedCluster()
         return named ? Result<std::optional<ClusterId>>((*named)->id) : fail(named.error());
     }
     const auto file = ClusterFile::read(reference);
-    return file ? Result<std::optional<ClusterId>>(service::clusterIdOf(*file))
+    return file ? Result<std::optional<ClusterId>>(idOfFile(m_services.clusters(), *file))
                 : fail(file.error());
 }
 
@@ -164,7 +188,7 @@ void Session::withCluster(std::function<void(service::ClusterService&)> use)
                                 Text::tr("Connect to one with quoratectl connect FILE or ADDRESS. "
                                          "For other ways, see quoratectl connect --help"))
                         : usage(Text::tr("More than one cluster is connected"),
-                                Text::tr("Choose one with --cluster FILE, ID or NAME")));
+                                choiceAdvice(*m_arguments.spec())));
         }
         return;
     }
@@ -220,15 +244,16 @@ void Session::connectReference(const QString& reference, std::function<void(cons
         connectAddress(reference, std::move(use));
         return;
     }
-    auto file = ClusterFile::read(reference);
+    auto file = reviewedClusterFile(*this, reference);
     if (!file) {
         endWith(file.error());
         return;
     }
     // Reuse a cluster that was connected with an identical file, even if no node responds now.
-    const ClusterId id = service::clusterIdOf(*file);
+    const ClusterId id = idOfFile(m_services.clusters(), *file);
     const auto before = known(id.value);
     ClusterFile same = *file;
+    same.id = {};
     same.environment = before && *before ? (*before)->file.environment : same.environment;
     if (before && *before
         && std::ranges::includes((*before)->file.excludedPackages, same.excludedPackages)) {
@@ -376,21 +401,14 @@ void Session::sayCertificates(const service::ConnectOutcome& outcome)
 void Session::withFreshStatus(std::function<void(service::ClusterService&, service::StatusPtr)> use)
 {
     withCluster([this, use = std::move(use)](service::ClusterService& cluster) {
-        look(cluster, kLooksMax, use);
+        whenReady<service::StatusPtr>(freshStatus(cluster),
+                                      std::bind_front(use, std::ref(cluster)));
     });
 }
 
-void Session::look(service::ClusterService& cluster, int left,
-                   const std::function<void(service::ClusterService&, service::StatusPtr)>& use)
+Async<service::StatusPtr> freshStatus(service::ClusterService& cluster)
 {
-    whenReady<service::StatusPtr>(cluster.refresh(),
-                                  [this, &cluster, left, use](service::StatusPtr status) {
-                                      if (left > 1 && isStillListing(*status)) {
-                                          look(cluster, left - 1, use);
-                                      } else {
-                                          use(cluster, std::move(status));
-                                      }
-                                  });
+    return look(cluster, kLooksMax);
 }
 
 QString accessOptions()

@@ -19,6 +19,9 @@ namespace quorate::ctl {
 /// "--kubeconfig, --context": the options that identify a cluster by its access data.
 QString accessOptions();
 
+/// Queries every node, and waits for a list of nodes that takes longer than one poll.
+[[nodiscard]] Async<service::StatusPtr> freshStatus(service::ClusterService& cluster);
+
 /// A running command: its arguments, services and exit code. Lives as long as the process.
 class Session final : public QObject {
     Q_OBJECT
@@ -79,8 +82,6 @@ public:
 
 private:
     [[nodiscard]] bool wantsConnect() const;
-    void look(service::ClusterService& cluster, int left,
-              const std::function<void(service::ClusterService&, service::StatusPtr)>& use);
     void connectAccess(const platform::Registration& access,
                        std::function<void(const ClusterId&)> use);
     void reuse(const ClusterId& id, std::function<void(const ClusterId&)> use);

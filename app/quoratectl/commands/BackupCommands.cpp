@@ -2,8 +2,10 @@
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/commands/ChangeCommands.h"
+#include "app/quoratectl/commands/estate/AllClusters.h"
 #include "app/quoratectl/commands/recovery/RecoveryCommands.h"
 #include "core/base/Text.h"
+#include "core/domain/ReportedBackup.h"
 #include "core/product/BackupRecord.h"
 #include "core/service/change/BackupChanges.h"
 #include "core/service/recovery/BackupFiles.h"
@@ -55,15 +57,76 @@ QJsonObject backupJson(const product::Backup& backup)
              backup.lastTest ? QJsonValue(testJson(*backup.lastTest)) : QJsonValue()}};
 }
 
+QJsonObject backupListJson(const QString& folder, const Backups& backups,
+                           const product::BackupState& state)
+{
+    QJsonArray list;
+    std::ranges::transform(backups, std::back_inserter(list), backupJson);
+    return {{QStringLiteral("folder"), folder},
+            {QStringLiteral("backups"), list},
+            {QStringLiteral("severity"), toString(state.severity)},
+            {QStringLiteral("sentence"), state.text.english()}};
+}
+
+ClusterLine lineOfBackups(Severity severity, const Text& sentence, const QJsonObject& output)
+{
+    switch (severity) {
+    case Severity::Error:
+        return {Concern::Failure, kDone, Text::tr("No good backup"), sentence, output};
+    case Severity::Warning: return {Concern::Risk, kDone, Text::tr("Warning"), sentence, output};
+    case Severity::Info: break;
+    }
+    return {Concern::None, kDone, Text::tr("Backed up"), sentence, output};
+}
+
+/// Quorate lists no backups of such a cluster, but another tool may report its last one.
+ClusterLine lineOfReportedBackup(ClusterLine line, const service::ClusterStatus& status,
+                                 TimePoint now)
+{
+    const auto backup = reportedBackupIn(*status.snapshot, now);
+    if (!backup || line.concern != Concern::NotCovered) {
+        return line;
+    }
+    if (backup->isUnknown()) {
+        return {Concern::Unknown, kCouldNotTell, Text::tr("Unknown"), backup->sentence(now),
+                line.output};
+    }
+    if (!backup->endedAt) {
+        return lineOfBackups(Severity::Error, backup->sentence(now), line.output);
+    }
+    const bool isOld = now - *backup->endedAt > product::kBackupOldAfter;
+    return lineOfBackups(isOld ? Severity::Warning : Severity::Info, backup->sentence(now),
+                         line.output);
+}
+
+Async<ClusterLine> backupsLine(Session& session, service::ClusterService& cluster)
+{
+    return andThen(freshStatus(cluster), [&session, &cluster](const service::StatusPtr& status) {
+        const QString folder = service::backupFolder(session.services().home(), status->identity);
+        const Resolver<ClusterLine> out;
+        deliver(service::lookAtBackups(cluster, folder), &session,
+                [&session, out, status, folder](const Result<Backups>& backups) {
+                    const TimePoint now = session.now();
+                    if (!backups) {
+                        out.resolve(lineOfReportedBackup(
+                            lineOfError(session, *status, backups.error()), *status, now));
+                        return;
+                    }
+                    const auto state = service::backupState(*backups, *status, folder, now);
+                    out.resolve(lineOfBackups(state.severity, state.text,
+                                              backupListJson(folder, *backups, state)));
+                });
+        return out.future();
+    });
+}
+
 void listBackups(Session& session)
 {
     withBackups(session, [&session](service::ClusterService& cluster, const QString& folder,
                                     const Backups& backups) {
         const auto state = service::backupState(backups, *cluster.status(), folder, session.now());
-        QJsonArray list;
         std::vector<TextList> rows;
         for (const product::Backup& backup : backups) {
-            list.append(backupJson(backup));
             rows.push_back(
                 {backup.nodeName, backup.id, toDurationText(session.now() - backup.createdAt),
                  backup.version.isNull() ? QStringLiteral("-") : backup.version.toString(),
@@ -74,10 +137,7 @@ void listBackups(Session& session)
                  service::lastTestText(backup, session.now())});
         }
         if (session.arguments().json()) {
-            printJson({{QStringLiteral("folder"), folder},
-                       {QStringLiteral("backups"), list},
-                       {QStringLiteral("severity"), toString(state.severity)},
-                       {QStringLiteral("sentence"), state.text.english()}});
+            printJson(backupListJson(folder, backups, state));
         } else {
             printTable({Text::tr("NODE"), Text::tr("BACKUP"), Text::tr("AGE"), Text::tr("VERSION"),
                         Text::tr("SIZE"), Text::tr("LOCATION"), Text::tr("TEST RESTORE")},
@@ -216,11 +276,12 @@ Commands backupCommands()
     std::vector<OptionSpec> restoreOptions = recoveryOptions();
     restoreOptions.push_back(backupFolderOption);
     return {
-        {"backup list",
-         "",
-         Text::tr("List backups with their node, age and location"),
-         {backupFolderOption},
-         inSession(listBackups)},
+        withAllClusters({"backup list",
+                         "",
+                         Text::tr("List backups with their node, age and location"),
+                         {backupFolderOption},
+                         inSession(listBackups)},
+                        {Text::tr("Every cluster has a backup from the last week"), backupsLine}),
         {"backup create",
          "[NODE]",
          Text::tr("Create a backup, and download it with its key"),

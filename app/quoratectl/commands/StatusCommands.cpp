@@ -4,6 +4,7 @@
 #include "app/quoratectl/Signals.h"
 #include "app/quoratectl/commands/Follow.h"
 #include "app/quoratectl/commands/VoterCommands.h"
+#include "app/quoratectl/commands/estate/AllClusters.h"
 #include "app/quoratectl/commands/recovery/RecoveryCommands.h"
 #include "core/domain/Components.h"
 #include "core/domain/Figures.h"
@@ -139,19 +140,74 @@ TextList licenceProblems(const Result<product::LicenceList>& list, TimePoint now
     return problems;
 }
 
+struct StatusAnswer {
+    service::StatusPtr status{};
+    TextList licences{};
+};
+
+Async<StatusAnswer> askStatus(Session& session, service::ClusterService& cluster)
+{
+    return andThen(freshStatus(cluster), [&session, &cluster](const service::StatusPtr& status) {
+        // In an outage, the verdict must not wait for nodes that do not respond.
+        const auto licences = cluster.platform().offered<platform::Licences>();
+        if (!licences || status->connection != service::ConnectionState::Connected) {
+            return ready<StatusAnswer>(StatusAnswer{status});
+        }
+        const Resolver<StatusAnswer> out;
+        deliver((*licences)->licences(), &session,
+                [&session, out, status](const Result<product::LicenceList>& list) {
+                    out.resolve(StatusAnswer{status, licenceProblems(list, session.now())});
+                });
+        return out.future();
+    });
+}
+
+QJsonObject statusJson(Session& session, const service::ClusterStatus& status,
+                       const TextList& licences)
+{
+    QJsonObject object = toJson(status, session.now());
+    if (const QJsonArray ways = waysOutJson(session, status.identity.id); !ways.isEmpty()) {
+        object[u"recovery"] = ways;
+    }
+    if (!licences.isEmpty()) {
+        object[u"licenceProblems"] = QJsonArray::fromStringList(english(licences));
+    }
+    return object;
+}
+
+Async<ClusterLine> statusLine(Session& session, service::ClusterService& cluster)
+{
+    return andThen(askStatus(session, cluster), [&session](const StatusAnswer& answer) {
+        constexpr std::array kByExitCode{Concern::None, Concern::Risk, Concern::Failure,
+                                         Concern::Unknown};
+        const service::ClusterStatus& status = *answer.status;
+        const int code = statusExitCode(status.assessment);
+        const service::RunViewPtr active = service::activeRunOf(session.services().runs(), status);
+        const service::OtherRunPtr other = service::otherRunUnderWay(status);
+        TextList notes{service::headlineOf(status, active).text()};
+        if (status.nodesReachable == 0 && status.connectionError) {
+            notes.append(status.connectionError->message);
+        }
+        if (active) {
+            notes.append(
+                Text::layout("%1: %2").arg(run::shortTitle(active->title), active->sentence));
+        } else if (other) {
+            notes.append(other->headline());
+        }
+        const bool isOnlyLicences = code == 0 && !answer.licences.isEmpty();
+        return Result<ClusterLine>({isOnlyLicences ? Concern::Notice : kByExitCode.at(code), code,
+                                    verdictWord(status.assessment),
+                                    Text::sentences(notes + answer.licences.mid(0, 1)),
+                                    statusJson(session, status, answer.licences)});
+    });
+}
+
 void printStatus(Session& session, const service::ClusterStatus& status,
                  const TextList& licences = {})
 {
     const TimePoint now = session.now();
     if (session.arguments().json()) {
-        QJsonObject object = toJson(status, now);
-        if (const QJsonArray ways = waysOutJson(session, status.identity.id); !ways.isEmpty()) {
-            object[u"recovery"] = ways;
-        }
-        if (!licences.isEmpty()) {
-            object[u"licenceProblems"] = QJsonArray::fromStringList(english(licences));
-        }
-        printJson(object);
+        printJson(statusJson(session, status, licences));
         return;
     }
     const service::OtherRunPtr other = service::otherRunUnderWay(status);
@@ -263,27 +319,17 @@ void watch(Session& session, service::ClusterService& cluster,
 
 void showStatus(Session& session)
 {
-    session.withFreshStatus(
-        [&session](service::ClusterService& cluster, const service::StatusPtr& status) {
-            const auto show = [&session, &cluster, status](const TextList& licences) {
-                printStatus(session, *status, licences);
+    session.withCluster([&session](service::ClusterService& cluster) {
+        session.whenReady<StatusAnswer>(
+            askStatus(session, cluster), [&session, &cluster](const StatusAnswer& answer) {
+                printStatus(session, *answer.status, answer.licences);
                 if (session.arguments().has("--watch") && !hasOutputFailed()) {
-                    watch(session, cluster, *status);
+                    watch(session, cluster, *answer.status);
                 } else {
-                    session.end(statusExitCode(status->assessment));
+                    session.end(statusExitCode(answer.status->assessment));
                 }
-            };
-            // In an outage, the verdict must not wait for nodes that do not respond.
-            const auto licences = cluster.platform().offered<platform::Licences>();
-            if (!licences || status->connection != service::ConnectionState::Connected) {
-                show({});
-                return;
-            }
-            deliver((*licences)->licences(), &session,
-                    [&session, show](const Result<product::LicenceList>& list) {
-                        show(licenceProblems(list, session.now()));
-                    });
-        });
+            });
+    });
 }
 
 void listNodes(Session& session)
@@ -303,11 +349,13 @@ void listNodes(Session& session)
 Commands statusCommands()
 {
     return {
-        {"status",
-         "",
-         Text::tr("Show quorum and node status; the exit code reflects the cluster's state"),
-         {{"--watch", "", Text::tr("keep showing changes until interrupted")}},
-         inSession(showStatus)},
+        withAllClusters(
+            {"status",
+             "",
+             Text::tr("Show quorum and node status; the exit code reflects the cluster's state"),
+             {{"--watch", "", Text::tr("keep showing changes until interrupted")}},
+             inSession(showStatus)},
+            {Text::tr("Every cluster is healthy"), statusLine}),
         {"nodes", "", Text::tr("List the nodes"), {}, inSession(listNodes)},
     };
 }

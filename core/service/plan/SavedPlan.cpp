@@ -28,29 +28,27 @@ QStringList plannedHosts(const procedure::Plan& plan)
 
 /// A cluster's ID comes from the addresses that it was first connected with, and stays when its
 /// hosts are edited. So either side may have an older one.
-bool isPlannedCluster(const procedure::Plan& plan, ClusterService& cluster)
+bool isPlannedCluster(const procedure::Plan& plan, const ClusterId& id, const ClusterFile& file)
 {
     const ClusterIdentity planned = plan.plannedFor.value_or(plan.cluster);
-    const StatusPtr status = cluster.status();
-    const ClusterFile file = cluster.clusterFile();
-    if (status->identity.system != planned.system
-        || status->identity.platform != planned.platform) {
+    if (file.system != planned.system || file.platform != planned.platform) {
         return false;
     }
-    if (status->identity.id == planned.id) {
+    if (id == planned.id) {
         return true;
     }
     if (!factsOf(planned.platform).usesSsh) { // such clusters may even share their addresses
         return false;
     }
     QStringList hosts;
+    QStringList addresses;
     for (const ClusterFileNode& node : file.nodes) {
         hosts.append(node.id.value);
+        addresses.append(addressText(node.address));
     }
     return clusterIdOf(file) == planned.id
            || (std::ranges::is_permutation(hosts, plannedHosts(plan))
-               && std::ranges::count(status->snapshot->nodes, planned.address, &NodeRecord::address)
-                      > 0);
+               && addresses.contains(planned.address));
 }
 
 Text connectAsPlanned(const procedure::Plan& plan)
@@ -101,7 +99,7 @@ Result<procedure::Plan> adoptPlan(procedure::Plan plan, ClusterService& cluster,
     const ClusterIdentity author = plan.cluster;
     const ClusterIdentity planned = plan.plannedFor.value_or(author);
     ClusterIdentity here = cluster.status()->identity;
-    if (!isPlannedCluster(plan, cluster)) {
+    if (!isPlannedCluster(plan, here.id, cluster.clusterFile())) {
         return fail(ErrorKind::Precondition, QStringLiteral("other-cluster"),
                     Text::tr("The plan is for %1 (%2), not for %3 (%4)")
                         .arg(planned.name, planned.address, here.name, here.address),
@@ -131,9 +129,9 @@ Result<procedure::Plan> adoptPlan(const procedure::Plan& plan, ClusterRegistry& 
     std::vector<ClusterId> ids = clusters.clusters();
     ids.insert(ids.begin(), plan.cluster.id);
     for (const ClusterId& id : ids) {
-        if (ClusterService* cluster = clusters.service(id);
-            cluster != nullptr && isPlannedCluster(plan, *cluster)) {
-            return adoptPlan(plan, *cluster, home);
+        if (const store::ClusterProfile* profile = clusters.profile(id);
+            profile != nullptr && isPlannedCluster(plan, id, profile->file)) {
+            return adoptPlan(plan, *clusters.service(id), home);
         }
     }
     return fail(

@@ -47,13 +47,23 @@ Said documented(Said said, const QStringList& arguments)
     QJsonObject schema = QJsonDocument::fromJson(file.readAll()).object();
     const QJsonObject entries = schema.value(u"$defs").toObject();
     const QString error = QStringLiteral("error");
-    for (const QJsonObject& line : said.lines) {
-        const QString entry =
-            line.keys() == QStringList{error} ? error : entryFor(arguments, entries);
+    const auto expectAs = [&](const QString& wanted, const QJsonObject& line) {
+        const QString entry = line.keys() == QStringList{error} ? error : wanted;
         EXPECT_FALSE(entry.isEmpty()) << "the schema lacks " << arguments.join(u' ').toStdString();
         schema.insert(u"$ref", QString(QLatin1String("#/$defs/") + entry));
         EXPECT_EQ(test::schemaViolation(schema, line, test::Unlisted::Rejected), QString())
             << "in the schema of " << entry.toStdString();
+    };
+    const QString own = entryFor(arguments, entries);
+    for (const QJsonObject& line : said.lines) {
+        if (!arguments.contains(u"--all")) {
+            expectAs(own, line);
+            continue;
+        }
+        expectAs(QStringLiteral("AllClusters"), line);
+        for (const QJsonValue cluster : line.value(u"clusters").toArray()) {
+            expectAs(own, cluster[u"output"].toObject());
+        }
     }
     return said;
 }

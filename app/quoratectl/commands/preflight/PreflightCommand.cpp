@@ -3,6 +3,7 @@
 
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/commands/PackageOptions.h"
+#include "app/quoratectl/commands/estate/AllClusters.h"
 #include "core/domain/ClusterSize.h"
 #include "core/run/HostChecks.h"
 #include "core/service/cluster/CheckVerdict.h"
@@ -64,6 +65,39 @@ void runPreflight(Session& session)
                                                    });
             });
     });
+}
+
+ClusterLine lineOfChecks(const std::vector<CheckResult>& results)
+{
+    const auto weight = [](const CheckResult& result) {
+        return std::tuple(result.blocks(), service::isWarning(result),
+                          result.outcome == CheckOutcome::Failed);
+    };
+    ClusterLine line{Concern::None, preflightExitCode(results), Text::tr("Passed"),
+                     service::checksSummary(results), preflightJson(results)};
+    const auto worst = std::ranges::max_element(results, {}, weight);
+    if (worst == results.end() || !(worst->blocks() || service::isWarning(*worst))) {
+        return line;
+    }
+    line.sentence = Text::sentences({line.sentence, service::findingText(*worst)});
+    if (line.exitCode == kDone) {
+        line.concern = Concern::Risk;
+        line.state = Text::tr("Warning");
+    } else {
+        line.concern = line.exitCode == kRefused ? Concern::Failure : Concern::Unknown;
+        line.state = outcomeNames(*worst).second;
+    }
+    return line;
+}
+
+Async<ClusterLine> preflightLine(Session& session, service::ClusterService& cluster)
+{
+    service::PlanRequest request;
+    request.cluster = cluster.status()->identity.id;
+    return andThen(session.services().upgrades().check(request),
+                   [](const std::vector<CheckResult>& results) {
+                       return Result<ClusterLine>(lineOfChecks(results));
+                   });
 }
 
 } // namespace
@@ -132,7 +166,7 @@ void endPreflight(Session& session, const std::vector<CheckResult>& results)
 
 Commands preflightCommands()
 {
-    return {
+    return {withAllClusters(
         {"preflight",
          "",
          Text::tr("Check that every node could restart and come back, without changing anything"),
@@ -144,7 +178,8 @@ Commands preflightCommands()
           kSha256Option,
           kKeyringOption,
           kPackageVersionOption},
-         inSession(runPreflight)}};
+         inSession(runPreflight)},
+        {Text::tr("No cluster has a problem or a warning"), preflightLine})};
 }
 
 } // namespace quorate::ctl
