@@ -82,6 +82,25 @@ std::vector<DenialFate> judgeDenials(const Usage& denials, const Usage& usage, q
     return fates;
 }
 
+std::vector<std::size_t> firstTriesInVain(const Usage& denials, const Usage& usage,
+                                          const std::function<bool(std::size_t)>& isSelected)
+{
+    const auto fates = judgeDenials(denials, usage);
+    std::map<std::size_t, std::pair<std::size_t, bool>> wishes; // the first try, and if all failed
+    for (std::size_t at = 0; at < fates.size(); ++at) {
+        if (!isSelected || isSelected(at)) {
+            wishes.try_emplace(fates[at].wish, at, true).first->second.second = fates[at].isTrue();
+        }
+    }
+    std::vector<std::size_t> firsts;
+    for (const auto& [wish, tried] : wishes) {
+        if (tried.second) {
+            firsts.push_back(tried.first);
+        }
+    }
+    return firsts;
+}
+
 TurnedAway turnedAway(const Usage& denials, const Usage& usage, const Selection& selection)
 {
     TurnedAway away;
@@ -90,18 +109,10 @@ TurnedAway turnedAway(const Usage& denials, const Usage& usage, const Selection&
     if (!refused || !groups) {
         return away;
     }
-    const auto fates = judgeDenials(denials, usage);
-    std::map<std::size_t, std::pair<std::size_t, bool>> wishes; // the first try, and if all failed
-    for (std::size_t at = 0; at < fates.size(); ++at) {
-        if (refused->ofSession[at] != 0) {
-            wishes.try_emplace(fates[at].wish, at, true).first->second.second = fates[at].isTrue();
-        }
-    }
-    for (const auto& [wish, tried] : wishes) {
-        if (tried.second) {
-            away.attempts.push_back({denials.sessions().start(tried.first),
-                                     usage.holders().of(denials.sessions(), tried.first)});
-        }
+    const auto isSelected = [&refused](std::size_t at) { return refused->ofSession[at] != 0; };
+    for (const std::size_t first : firstTriesInVain(denials, usage, isSelected)) {
+        away.attempts.push_back(
+            {denials.sessions().start(first), usage.holders().of(denials.sessions(), first)});
     }
     std::ranges::sort(away.attempts, {}, &TurnedAway::Attempt::at);
     Activity all;

@@ -3,6 +3,8 @@
 
 #include "core/metering/Peaks.h"
 
+#include <functional>
+
 namespace quorate::metering {
 
 /// What happened to the user after a denial.
@@ -18,6 +20,10 @@ constexpr qint64 kWithinMs = 10 * 60'000; ///< default: as long as a session may
 /// Returns one result per denial, in order. `denials` and `usage` must share their name tables.
 [[nodiscard]] std::vector<DenialFate> judgeDenials(const Usage& denials, const Usage& usage,
                                                    qint64 withinMs = kWithinMs);
+/// For each wish that was never met, the denial of its first try.
+[[nodiscard]] std::vector<std::size_t>
+firstTriesInVain(const Usage& denials, const Usage& usage,
+                 const std::function<bool(std::size_t)>& isSelected = {});
 
 /// Users who were turned away, and the mean session length.
 struct TurnedAway {

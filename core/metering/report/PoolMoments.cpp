@@ -34,18 +34,13 @@ std::map<QString, std::vector<LostRequest>> lostRequests(const UsageReport& repo
     if (all.size() == 0) {
         return {};
     }
-    const auto fates = metering::judgeDenials(denials, report.usage);
-    std::map<std::size_t, std::pair<std::size_t, bool>> wishes; // the first try, and if all failed
-    for (std::size_t at = 0; at < fates.size(); ++at) {
-        wishes.try_emplace(fates[at].wish, at, true).first->second.second = fates[at].isTrue();
-    }
     std::map<QString, std::vector<LostRequest>> lost;
-    for (const auto& [wish, tried] : wishes) {
-        const auto text = [&denials, &all, at = tried.first](int of) {
+    for (const std::size_t at : metering::firstTriesInVain(denials, report.usage)) {
+        const auto text = [&denials, &all, at](int of) {
             return denials.names().text(of, all.name(of, at));
         };
-        const qint64 time = all.start(tried.first);
-        if (tried.second && time >= report.selection.from.value_or(time)
+        const qint64 time = all.start(at);
+        if (time >= report.selection.from.value_or(time)
             && time < report.selection.until.value_or(metering::kNever)) {
             lost[text(field::Pool)].push_back({time, blamesLimit(text(field::Reason))});
         }
