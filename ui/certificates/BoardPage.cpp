@@ -11,6 +11,7 @@
 #include "ui/certificates/CertificateDetails.h"
 #include "ui/certificates/ExchangeDialog.h"
 #include "ui/cluster/ActiveExchange.h"
+#include "ui/cluster/Pane.h"
 #include "ui/cluster/TaskBar.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
@@ -180,8 +181,17 @@ void BoardPage::refresh()
     m_headline->setActions(std::move(actions));
 }
 
+void BoardPage::showEvent(QShowEvent* event)
+{
+    QWidget::showEvent(event);
+    showBoard();
+}
+
 void BoardPage::showBoard()
 {
+    if (isPutAside(*this)) {
+        return;
+    }
     const std::vector<certificate::BoardRow> rows = ownRows();
     const TimePoint now = m_context.clock.now();
     std::vector<BoardLine> lines;

@@ -44,6 +44,9 @@ Q_SIGNALS:
     void trustRequested();
     void linkChosen(const QString& target);
 
+protected:
+    void showEvent(QShowEvent* event) override;
+
 private:
     /// What can be done on the target, as of one scan.
     struct Offer {

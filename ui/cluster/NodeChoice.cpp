@@ -2,6 +2,7 @@
 #include "ui/cluster/NodeChoice.h"
 
 #include "ui/cluster/NodeActions.h"
+#include "ui/cluster/Pane.h"
 #include "ui/common/table/TableView.h"
 
 #include <QScopedValueRollback>
@@ -27,6 +28,9 @@ void NodeChoice::tell()
 
 void NodeChoice::follow()
 {
+    if (isPutAside(m_table)) {
+        return;
+    }
     const QScopedValueRollback following(m_isFollowing, true);
     const QString node = m_actions.node();
     if (node != m_table.chosenId() && (m_table.isVisible() || !node.isEmpty())) {
@@ -52,6 +56,9 @@ void NodeChoice::changeRows(const std::function<void()>& change)
 
 void NodeChoice::forget()
 {
+    if (isPutAside(m_table)) {
+        return;
+    }
     const QScopedValueRollback following(m_isFollowing, true);
     m_table.selectionModel()->clear();
 }

@@ -20,12 +20,10 @@ public:
     /// Runs `change`, which updates the rows, without selecting a different node. Clears the
     /// selection if the selected node's row disappears.
     void changeRows(const std::function<void()>& change);
-    /// Drops the table's selection, because the next rows belong to another cluster or lack the
-    /// selected node.
-    void forget();
 
 private:
     void follow();
+    void forget();
     void tell();
 
     TableView& m_table;

@@ -320,8 +320,6 @@ void NodesPane::setRowMenu(std::function<void(QMenu&, const QStringList&)> fill)
 
 void NodesPane::focusFilter() { m_filter->focusField(); }
 
-void NodesPane::onOtherCluster() { m_choice->forget(); }
-
 void NodesPane::refresh()
 {
     if (cluster() == nullptr) {

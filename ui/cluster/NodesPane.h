@@ -27,7 +27,6 @@ public:
 
 protected:
     void refresh() override;
-    void onOtherCluster() override;
 
 private:
     void refreshDetail();

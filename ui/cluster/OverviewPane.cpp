@@ -142,8 +142,13 @@ OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidg
     connect(m_attention, &AttentionList::actionChosen, this, &Pane::linkChosen);
     connect(&context.runs, &service::RunService::runsChanged, this, &OverviewPane::refreshWork);
     connect(&context.runs, &service::RunService::runChanged, this, &OverviewPane::refreshWork);
-    connect(&context.activity, &service::ActivityFeed::changed, this, &OverviewPane::refreshEvents);
-    connect(&context.timeline, &service::Timeline::changed, this, &OverviewPane::refreshEvents);
+    const auto followEvents = [this] {
+        if (isVisible()) {
+            refreshEvents();
+        }
+    };
+    connect(&context.activity, &service::ActivityFeed::changed, this, followEvents);
+    connect(&context.timeline, &service::Timeline::changed, this, followEvents);
     connect(&context.attention, &service::Attention::changed, this, [this] {
         if (isVisible()) {
             refresh();
@@ -221,10 +226,6 @@ void OverviewPane::setRowMenu(std::function<void(QMenu&, const QStringList&)> fi
 
 void OverviewPane::onOtherCluster()
 {
-    m_choice->forget();
-    m_licences.forget();
-    m_services.forget();
-    m_products.forget();
     if (cluster() != nullptr) {
         connect(cluster(), &service::ClusterService::changeProgressed, this,
                 &OverviewPane::refreshWork);
@@ -343,9 +344,10 @@ void OverviewPane::refreshDetails(const service::ClusterStatus& status)
 void OverviewPane::refreshEvents()
 {
     if (cluster() != nullptr) {
-        const auto events = eventsOf(m_context.activity.entries(),
-                                     service::outagesOf(m_context.timeline.incidents()),
-                                     cluster()->status()->identity.id, m_context.clock.now());
+        const ClusterId id = cluster()->status()->identity.id;
+        const auto events =
+            eventsOf(m_context.activity.recentOf(id),
+                     service::outagesOf(m_context.timeline.incidents()), id, m_context.clock.now());
         m_events->setItems(events);
         m_events->parentWidget()->setVisible(!events.empty());
     }
@@ -353,7 +355,7 @@ void OverviewPane::refreshEvents()
 
 void OverviewPane::refreshWork()
 {
-    if (cluster() == nullptr) {
+    if (cluster() == nullptr || isPutAside(*this)) {
         return;
     }
     std::vector<KeyValueItem> items;

@@ -44,14 +44,14 @@ public:
         m_isAsking = true;
         m_askedAt = now;
         deliver(m_ask(*cluster), &m_pane, [this, round = m_round](Result<T> answer) {
-            if (round == m_round) { // otherwise the cluster was switched
+            if (round == m_round) { // otherwise it was forgotten
                 take(std::move(answer));
             }
         });
     }
     /// Makes the next `keepUp` poll at once. Call after a change.
     void askSoon() { m_askedAt.reset(); }
-    /// Call from Pane::onOtherCluster.
+    /// Drops the value, and the reply to a request that is under way.
     void forget()
     {
         ++m_round;
@@ -85,7 +85,7 @@ private:
     std::optional<Error> m_error;
     std::optional<TimePoint> m_readAt;
     std::optional<TimePoint> m_askedAt;
-    int m_round = 0; ///< counts cluster switches
+    int m_round = 0; ///< counts the calls of `forget`
     bool m_isAsking = false;
 };
 

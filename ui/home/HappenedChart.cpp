@@ -51,20 +51,24 @@ void HappenedChart::setData(const HappenedData& given)
             lane.title, parts.isEmpty() ? tr("no events") : parts.join(QStringLiteral(", "))));
     }
     setAccessibleDescription(spoken.join(QLatin1Char('\n')));
-    updateGeometry();
-    update();
+    onThemeChanged();
+}
+
+void HappenedChart::onThemeChanged()
+{
+    const QFontMetricsF metrics(theme().font(TextStyle::Body));
+    m_widestTitle = 0;
+    for (const HappenedLane& lane : m_data.lanes) {
+        m_widestTitle = std::max(m_widestTitle, metrics.horizontalAdvance(lane.title));
+    }
+    ThemedWidget::onThemeChanged();
 }
 
 int HappenedChart::laneHeight() const { return theme().rowHeight(); }
 
 double HappenedChart::titleWidth() const
 {
-    const QFontMetricsF metrics(theme().font(TextStyle::Body));
-    double widest = 0;
-    for (const HappenedLane& lane : m_data.lanes) {
-        widest = std::max(widest, metrics.horizontalAdvance(lane.title));
-    }
-    return std::ceil(std::min(widest, width() * 0.4)) + theme().px(12);
+    return std::ceil(std::min(m_widestTitle, width() * 0.4)) + theme().px(12);
 }
 
 QSize HappenedChart::sizeHint() const
@@ -91,11 +95,13 @@ QRectF HappenedChart::rectOf(const HappenedSpan& span, size_t lane) const
     return visual(QRectF(std::min(from, width() - 1.0 - kShortest), top, wide, bar), rect());
 }
 
-void HappenedChart::paintEvent(QPaintEvent*)
+void HappenedChart::paintEvent(QPaintEvent* event)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    for (size_t lane = 0; lane < m_data.lanes.size(); ++lane) {
+    const auto end =
+        std::min(m_data.lanes.size(), size_t(event->rect().bottom() / laneHeight()) + 1);
+    for (auto lane = size_t(event->rect().top() / laneHeight()); lane < end; ++lane) {
         paintLane(painter, lane);
     }
     paintAxis(painter);

@@ -44,6 +44,7 @@ public:
 protected:
     void paintEvent(QPaintEvent* event) override;
     bool event(QEvent* event) override;
+    void onThemeChanged() override;
 
 private:
     [[nodiscard]] int laneHeight() const;
@@ -53,6 +54,7 @@ private:
     void paintAxis(QPainter& painter) const;
 
     HappenedData m_data;
+    double m_widestTitle = 0;
 };
 
 } // namespace quorate::ui

@@ -2,6 +2,7 @@
 #include "ui/home/HomeDates.h"
 
 #include "core/certificate/Summary.h"
+#include "core/product/PendingFixes.h"
 #include "core/product/UpdateBoard.h"
 #include "core/product/VersionOffers.h"
 #include "ui/cluster/OverviewFacts.h"
@@ -14,8 +15,6 @@
 
 namespace quorate::ui {
 namespace {
-
-DateMark nothing(const QString& why) { return {.text = QStringLiteral("–"), .toolTip = why}; }
 
 /// "today 00:10", "yesterday 23:40", "9 days ago", in local time.
 QString dayText(TimePoint at, TimePoint now)
@@ -30,6 +29,8 @@ QString dayText(TimePoint at, TimePoint now)
 }
 
 } // namespace
+
+DateMark noDate(const QString& why) { return {.text = QStringLiteral("–"), .toolTip = why}; }
 
 Glyph DateMark::glyph() const
 {
@@ -53,8 +54,8 @@ DateMark certificatesEnd(const service::Board& board, const ClusterId& cluster, 
         }
     }
     if (first == nullptr) {
-        return nothing(board.takenAt ? QObject::tr("No certificates were found for this cluster")
-                                     : QObject::tr("Certificates have not been checked yet"));
+        return noDate(board.takenAt ? QObject::tr("No certificates were found for this cluster")
+                                    : QObject::tr("Certificates have not been checked yet"));
     }
     const int days = certificate::spokenDaysUntil(first->endsAt, now);
     const bool hasEnded = first->endsAt <= now;
@@ -82,7 +83,7 @@ DateMark certificatesEnd(const service::Board& board, const ClusterId& cluster, 
 DateMark lastBackup(const std::vector<product::Backup>* backups, TimePoint now)
 {
     if (backups == nullptr) {
-        return nothing(QObject::tr("No backup information is available for this cluster"));
+        return noDate(QObject::tr("No backup information is available for this cluster"));
     }
     const auto newest = std::ranges::max_element(*backups, {}, &product::Backup::createdAt);
     const QString state = product::judgeBackups(*backups, now).text.translated();
@@ -108,13 +109,20 @@ DateMark lastBackup(const ReportedBackup& backup, TimePoint now)
 DateMark updatesMark(const UpdateSurvey& hosts, TimePoint now)
 {
     const product::PatchNews news = product::patchNews(hosts, now);
+    const std::vector<product::MissingFix> fixes = product::missingFixes(hosts);
+    std::optional<TimePoint> oldest;
     QStringList parts;
+    if (!fixes.empty()) {
+        oldest = std::ranges::min(fixes, {}, &product::MissingFix::since).since;
+        parts.append(QObject::tr("%1 security for %2")
+                         .arg(std::max<qsizetype>(news.securityUpdates, std::ssize(fixes)))
+                         .arg(product::pendingForText(oldest, now).translated()));
+    } else if (news.securityUpdates > 0) {
+        parts.append(QObject::tr("%1 security").arg(news.securityUpdates));
+    }
     if (std::ranges::any_of(product::versionOffers(hosts),
                             [](const auto& offer) { return !offer.available.isEmpty(); })) {
         parts.append(QObject::tr("new version"));
-    }
-    if (news.securityUpdates > 0) {
-        parts.append(QObject::tr("%1 security").arg(news.securityUpdates));
     }
     if (news.reboots > 0) {
         parts.append(QObject::tr("reboot"));
@@ -126,8 +134,8 @@ DateMark updatesMark(const UpdateSurvey& hosts, TimePoint now)
         parts.append(
             QObject::tr("%1 pending").arg(sharedUpdates(product::pendingUpdates(hosts)).size()));
     }
-    return {parts.join(QStringLiteral(", ")), news.indexedAt,
-            news.parts().isEmpty() ? Tone::Muted : Tone::Warn,
+    return {parts.join(QStringLiteral(", ")), oldest,
+            news.parts().isEmpty() && fixes.empty() ? Tone::Muted : Tone::Warn,
             Text::sentences(product::updateNews(hosts, now) + TextList{news.ageText(now)})
                 .translated()};
 }

@@ -19,13 +19,14 @@ struct DateMark {
     bool operator==(const DateMark&) const = default;
 };
 
+[[nodiscard]] DateMark noDate(const QString& why);
 /// The earliest expiry among the cluster's certificates.
 [[nodiscard]] DateMark certificatesEnd(const service::Board& board, const ClusterId& cluster,
                                        TimePoint now);
 /// `backups` is null if the cluster keeps no backups or has not responded yet.
 [[nodiscard]] DateMark lastBackup(const std::vector<product::Backup>* backups, TimePoint now);
 [[nodiscard]] DateMark lastBackup(const ReportedBackup& backup, TimePoint now);
-/// "new version, 2 security, reboot", dated by the oldest package index.
+/// "2 security for 23 days, new version, reboot", dated by the oldest security fix.
 [[nodiscard]] DateMark updatesMark(const UpdateSurvey& hosts, TimePoint now);
 
 } // namespace quorate::ui

@@ -22,6 +22,7 @@ namespace quorate::ui {
 namespace {
 
 constexpr std::chrono::hours kSpan{24};
+constexpr std::size_t kEventsListed = 20; ///< more than fit; the timeline has all
 
 /// The cluster's state in brief: "Survives 1 failure", "At risk", "Quorum lost".
 StateMark standing(const service::ClusterStatus& status)
@@ -63,7 +64,7 @@ StateMark standing(const service::ClusterStatus& status)
         mark.word = QObject::tr("Certificate not trusted");
         break;
     case service::ConnectionState::Disconnected:
-        if (std::ranges::none_of(status.snapshot->nodes, &NodeRecord::cannotBeAsked)) {
+        if (std::ranges::none_of(status.snapshot->nodes, &NodeRecord::isUnknown)) {
             mark.word = QObject::tr("Unreachable");
         }
         break;
@@ -173,10 +174,10 @@ void addStateColumns(std::vector<Column<Row>>& columns)
     columns.push_back({.info = {.id = QStringLiteral("cluster"), .title = QObject::tr("Cluster")},
                        .text = [](const Row& row) { return row.name; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("system"), .title = QObject::tr("System"), .spare = 4},
+        {.info = {.id = QStringLiteral("system"), .title = QObject::tr("System"), .spare = 7},
          .text = [](const Row& row) { return row.system; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("for"), .title = QObject::tr("Environment"), .spare = 2},
+        {.info = {.id = QStringLiteral("for"), .title = QObject::tr("Environment"), .spare = 1},
          .text = [](const Row& row) { return row.environment.word; }});
     columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("State")},
                        .text = [](const Row& row) { return row.state.word; },
@@ -202,10 +203,40 @@ Column<Row> dateColumn(const QString& id, const QString& title, DateMark Row::*m
     return column;
 }
 
-QString nameOf(service::ClusterRegistry& clusters, const ClusterId& id)
+Column<Row> ageColumn()
+{
+    const auto ageMs = [](const Row& row) {
+        return qint64(row.age.value_or(Millis::max()).count());
+    };
+    return {.info = {.id = QStringLiteral("age"),
+                     .title = QObject::tr("Last response"),
+                     .numeric = true,
+                     .spare = 6},
+            .text =
+                [](const Row& row) {
+                    if (!row.age) {
+                        return QObject::tr("never");
+                    }
+                    return *row.age == Millis(0) ? QObject::tr("just now") : durationText(*row.age);
+                },
+            .sortValue = [ageMs](const Row& row) { return QVariant(ageMs(row)); },
+            .tone =
+                [](const Row& row) {
+                    return !row.age || *row.age > Seconds(15) ? Tone::Warn : Tone::Muted;
+                }};
+}
+
+QString nameOf(service::ClusterRegistry& clusters, const service::DistinctNames& names,
+               const ClusterId& id)
 {
     const auto* service = clusters.service(id);
-    return service != nullptr ? clusterName(clusters, service->status()->identity) : id.value;
+    return service != nullptr ? names.of(service->status()->identity) : id.value;
+}
+
+bool isAmong(Happened which, const service::Outage& outage)
+{
+    return which == Happened::Everything
+           || outage.plannedBy.isEmpty() == (which == Happened::NotPlanned);
 }
 
 Tone toneOf(const service::Outage& outage)
@@ -273,24 +304,24 @@ QString versionsOf(service::ClusterService& cluster)
     return visibleText(dotted(QStringList{main} + parts));
 }
 
-ClusterRow clusterRow(service::ClusterRegistry& clusters, const service::ClusterService& cluster,
+ClusterRow clusterRow(const service::DistinctNames& names, const service::ClusterService& cluster,
                       const service::RunService& runs, TimePoint now)
 {
     const auto status = cluster.status();
     ClusterRow row;
     row.id = status->identity.id.value;
-    row.name = clusterName(clusters, status->identity);
+    row.name = names.of(status->identity);
     row.environment = markOf(status->identity.environment);
     row.state = isOutagePlanned(*status, runs)
                     ? StateMark{Glyph::Triangle, Tone::Warn, QObject::tr("Planned outage")}
                     : standing(*status);
     row.voters = votersText(*status);
     row.work = dotted({workOf(cluster, runs), scheduledWork(runs, status->identity.id, now)});
-    row.answeredAt = statusTime(*status->snapshot);
-    row.isWatched = isWatched(*status->snapshot, now);
-    if (row.answeredAt) {
-        row.age = std::chrono::floor<std::chrono::seconds>(now - *row.answeredAt);
-        row.answeredAt = now - row.age; // so rows that look the same compare equal
+    row.nodes = std::ssize(status->snapshot->nodes);
+    if (isWatched(*status->snapshot, now)) {
+        row.age = Millis(0);
+    } else if (const auto answeredAt = statusTime(*status->snapshot)) {
+        row.age = std::chrono::floor<std::chrono::seconds>(now - *answeredAt);
     }
     return row;
 }
@@ -304,15 +335,16 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
                                 .shownAtFirst = false},
                        .text = [](const Row& row) { return row.voters; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("version"), .title = QObject::tr("Version"), .spare = 3},
+        {.info = {.id = QStringLiteral("version"), .title = QObject::tr("Version"), .spare = 2},
          .text = [](const Row& row) { return row.versions; }});
     columns.push_back(dateColumn(QStringLiteral("updates"), QObject::tr("Updates"), &Row::updates));
-    columns.back().info.spare = 1;
+    columns.back().info.spare = 3;
     columns.push_back(dateColumn(QStringLiteral("certificates"), QObject::tr("Certificates expire"),
                                  &Row::certificates));
+    columns.back().info.spare = 4;
     columns.push_back(
         dateColumn(QStringLiteral("backup"), QObject::tr("Last backup"), &Row::backup));
-    columns.back().info.spare = 1;
+    columns.back().info.spare = 5;
     columns.push_back({.info = {.id = QStringLiteral("work"),
                                 .title = QObject::tr("Work"),
                                 .stretch = true,
@@ -320,21 +352,7 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
                        .text = [](const Row& row) { return row.work; },
                        .tone = [](const Row&) { return Tone::Accent; },
                        .toolTip = [](const Row& row) { return row.work; }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("age"),
-                  .title = QObject::tr("Last response"),
-                  .numeric = true},
-         .text =
-             [](const Row& row) {
-                 return row.answeredAt ? durationText(row.age) : QObject::tr("never");
-             },
-         .sortValue = [](const Row& row) { return QVariant(qint64(row.age.count())); },
-         .tone =
-             [](const Row& row) {
-                 return !row.answeredAt || (row.age > Seconds(15) && !row.isWatched) ? Tone::Warn
-                                                                                     : Tone::Muted;
-             },
-         .ageMs = [](const Row& row) { return qint64(row.age.count()); }});
+    columns.push_back(ageColumn());
     return new SnapshotTableModel<Row>(
         std::move(columns), [](const Row& row) { return row.id; }, parent);
 }
@@ -343,16 +361,10 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
                             service::ClusterRegistry& clusters, TimePoint now)
 {
     ClusterGroups groups;
-    std::optional<TimePoint> oldest;
+    const service::DistinctNames names(clusters);
     for (const ClusterId& id : clusters.clusters()) {
-        const auto* service = clusters.service(id);
-        if (service == nullptr) {
-            continue;
-        }
-        const auto status = service->status();
-        groups.of(*status).append(clusterName(clusters, status->identity));
-        const auto answered = statusTime(*status->snapshot);
-        oldest = oldest && answered ? std::min(oldest, answered) : oldest ? oldest : answered;
+        const auto status = clusters.service(id)->status();
+        groups.of(*status).append(names.of(status->identity));
     }
     TextList facts = groups.troubles();
     const bool isDown = !groups.down.isEmpty() || !groups.seemDown.isEmpty();
@@ -373,19 +385,46 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
     }
     text.head = Text::sentences({facts.takeFirst()}).translated();
     text.rest = u' ' + Text::sentences(facts).translated();
-    if (oldest) {
-        text.age = QObject::tr("oldest status: %1").arg(durationText(now - *oldest));
-    }
+    text.age = oldestStatusText(clusters, now);
     return text;
+}
+
+QString oldestStatusText(service::ClusterRegistry& clusters, TimePoint now)
+{
+    std::optional<TimePoint> oldest;
+    for (const ClusterId& id : clusters.clusters()) {
+        if (const auto answered = statusTime(*clusters.service(id)->status()->snapshot)) {
+            oldest = std::min(oldest.value_or(*answered), *answered);
+        }
+    }
+    return oldest ? QObject::tr("oldest status: %1").arg(durationText(now - *oldest)) : QString();
+}
+
+std::vector<service::Need> namedNeeds(std::vector<service::Need> needs,
+                                      service::ClusterRegistry& clusters,
+                                      const std::vector<service::Outage>& outages)
+{
+    const service::DistinctNames names(clusters);
+    for (service::Need& need : needs) {
+        if (const auto* of = clusters.service(need.cluster)) {
+            need.clusterName = names.of(of->status()->identity);
+        }
+        if (need.kind != service::Need::Kind::Quorum) {
+            continue;
+        }
+        const auto ongoing = std::ranges::find_if(outages, [&need](const service::Outage& each) {
+            return !each.end && each.isOfCluster() && each.cluster == need.cluster;
+        });
+        if (ongoing != outages.end()) {
+            need.since = ongoing->start; // the need itself is new after a sleep or restart
+        }
+    }
+    return needs;
 }
 
 std::vector<service::Outage> chosen(std::vector<service::Outage> outages, Happened which)
 {
-    if (which != Happened::Everything) {
-        std::erase_if(outages, [which](const service::Outage& each) {
-            return each.plannedBy.isEmpty() == (which == Happened::Planned);
-        });
-    }
+    std::erase_if(outages, [which](const service::Outage& each) { return !isAmong(which, each); });
     return outages;
 }
 
@@ -395,12 +434,13 @@ HappenedData happenedData(service::ClusterRegistry& clusters,
     HappenedData data;
     data.end = std::chrono::ceil<std::chrono::minutes>(now); // avoids repainting every second
     data.start = data.end - kSpan;
+    const service::DistinctNames names(clusters);
     for (const ClusterId& id : clusters.clusters()) {
         const auto* service = clusters.service(id);
         if (service == nullptr) {
             continue;
         }
-        HappenedLane lane{.title = nameOf(clusters, id)};
+        HappenedLane lane{.title = nameOf(clusters, names, id)};
         addWatched(pointsUntil(now, *service->status()), data, lane);
         for (const service::Outage& outage : outages) {
             if (outage.cluster == id) {
@@ -417,11 +457,17 @@ HappenedData happenedData(service::ClusterRegistry& clusters,
 }
 
 std::vector<EventItem> happenedEvents(service::ClusterRegistry& clusters,
-                                      const std::vector<service::Outage>& outages, TimePoint now)
+                                      const std::vector<service::Outage>& outages, Happened which,
+                                      TimePoint now)
 {
+    const service::DistinctNames names(clusters);
     std::vector<EventItem> items;
-    for (auto outage = outages.rbegin(); outage != outages.rend(); ++outage) {
-        QString text = QStringLiteral("%1: %2").arg(nameOf(clusters, outage->cluster),
+    for (auto outage = outages.rbegin(); outage != outages.rend() && items.size() < kEventsListed;
+         ++outage) {
+        if (!isAmong(which, *outage)) {
+            continue;
+        }
+        QString text = QStringLiteral("%1: %2").arg(nameOf(clusters, names, outage->cluster),
                                                     service::textOf(*outage, now).translated());
         if (outage->notBefore) {
             text = QObject::tr("%1 (began after %2, while Quorate was not monitoring)")

@@ -3,6 +3,7 @@
 
 #include "core/service/alert/Attention.h"
 #include "core/service/alert/Timeline.h"
+#include "core/service/cluster/KnownClusters.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/table/SnapshotTableModel.h"
 #include "ui/common/widget/Lists.h"
@@ -34,15 +35,17 @@ struct ClusterRow {
     DateMark backup{};       ///< the last one
     DateMark updates{};
     QString work{};
-    std::optional<TimePoint> answeredAt{};
-    Millis age{0}; ///< in whole seconds
-    bool isWatched = false;
+    qsizetype nodes = 0;
+    /// Of the last response, in whole seconds; nullopt: never. Zero while the cluster is watched,
+    /// so that its row stays as it is.
+    std::optional<Millis> age{};
+    bool hasUpdatesPage = false; ///< the Updates page covers it
     bool operator==(const ClusterRow&) const = default;
 };
 /// "3.5.16", or with further components "Patroni 4.0.7 · PostgreSQL 17.12".
 [[nodiscard]] QString versionsOf(service::ClusterService& cluster);
 /// Fills in everything except the system, its versions and the dates.
-[[nodiscard]] ClusterRow clusterRow(service::ClusterRegistry& clusters,
+[[nodiscard]] ClusterRow clusterRow(const service::DistinctNames& names,
                                     const service::ClusterService& cluster,
                                     const service::RunService& runs, TimePoint now);
 [[nodiscard]] SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent);
@@ -51,14 +54,20 @@ struct ClusterRow {
 [[nodiscard]] QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
                                           service::ClusterRegistry& clusters, TimePoint now);
 
+[[nodiscard]] QString oldestStatusText(service::ClusterRegistry& clusters, TimePoint now);
+/// With each cluster's distinct name, and the start of its outage.
+[[nodiscard]] std::vector<service::Need> namedNeeds(std::vector<service::Need> needs,
+                                                    service::ClusterRegistry& clusters,
+                                                    const std::vector<service::Outage>& outages);
+
 enum class Happened { Planned, NotPlanned, Everything };
 [[nodiscard]] std::vector<service::Outage> chosen(std::vector<service::Outage> outages,
                                                   Happened which);
 [[nodiscard]] HappenedData happenedData(service::ClusterRegistry& clusters,
                                         const std::vector<service::Outage>& outages, TimePoint now);
-/// Newest first.
+/// The newest ones, newest first.
 [[nodiscard]] std::vector<EventItem> happenedEvents(service::ClusterRegistry& clusters,
                                                     const std::vector<service::Outage>& outages,
-                                                    TimePoint now);
+                                                    Happened which, TimePoint now);
 
 } // namespace quorate::ui

@@ -3,6 +3,7 @@
 
 #include "core/service/alert/UpdateWatch.h"
 #include "ui/cluster/ActiveExchange.h"
+#include "ui/cluster/Pane.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
@@ -14,6 +15,7 @@
 #include "ui/common/widget/ProblemCard.h"
 #include "ui/common/widget/QuorumBanner.h"
 
+#include <QAbstractButton>
 #include <QComboBox>
 
 namespace quorate::ui {
@@ -52,26 +54,46 @@ HomePage::HomePage(const UiContext& context, QWidget* parent)
             Q_EMIT needChosen(*need);
         }
     });
-    connect(m_table, &TableView::idActivated, this, [this](const QString& id) {
-        if (m_table->currentIndex().column() == m_model->columnOf(QStringLiteral("certificates"))) {
-            Q_EMIT needChosen({.cluster = ClusterId{id}, .target = QStringLiteral("certificates")});
-        } else {
-            Q_EMIT clusterChosen(ClusterId{id});
-        }
+    connect(m_table, &TableView::idActivated, this, &HomePage::openCell);
+    connect(m_which, &QComboBox::currentIndexChanged, this, &HomePage::showSummary);
+    for (const Fold* fold : findChildren<Fold*>()) { // a closed one is not filled
+        connect(fold->findChild<QAbstractButton*>(), &QAbstractButton::toggled, this,
+                &HomePage::showSummary);
+    }
+    followChanges();
+}
+
+void HomePage::followChanges()
+{
+    m_news = new ClusterNews(m_context, *this);
+    connect(m_news, &ClusterNews::arrived, this, [this](const ClusterIds& clusters) {
+        m_backups.keepUp();
+        showRows(clusters);
+        showSummary();
     });
-    connect(m_which, &QComboBox::currentIndexChanged, this, &HomePage::refresh);
-    const auto follow = [this] {
-        if (isVisible()) {
-            refresh();
-        }
-    };
-    connect(&context.attention, &service::Attention::changed, this, follow);
-    connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this, follow);
-    connect(&context.clusters, &service::ClusterRegistry::statusChanged, this, follow);
-    connect(&context.timeline, &service::Timeline::changed, this, follow);
-    connect(&m_backups, &service::LastBackups::changed, this, follow);
-    if (context.certificates != nullptr) {
-        connect(context.certificates, &service::CertificateService::changed, this, follow);
+    connect(&m_context.timeline, &service::Timeline::changed, this, [this] {
+        m_outages.reset();
+        m_news->passOnSoon();
+    });
+    connect(&m_backups, &service::LastBackups::changed, m_news, &ClusterNews::markAll);
+    if (m_context.certificates != nullptr) {
+        connect(m_context.certificates, &service::CertificateService::changed, m_news,
+                &ClusterNews::markAll);
+    }
+    if (m_context.updates != nullptr) {
+        connect(m_context.updates, &service::UpdateWatch::changed, m_news, &ClusterNews::markAll);
+    }
+}
+
+void HomePage::openCell(const QString& id)
+{
+    const QString column =
+        m_model->columns()[size_t(std::max(m_table->currentIndex().column(), 0))].id;
+    if (column == u"updates" && m_model->find(id)->hasUpdatesPage) {
+        Q_EMIT linkChosen(QStringLiteral("page:updatesPane"));
+    } else {
+        Q_EMIT linkChosen(
+            clusterLink(ClusterId{id}, column == u"certificates" ? column : QString()));
     }
 }
 
@@ -131,14 +153,18 @@ QWidget* HomePage::makeHappened()
     return card;
 }
 
-void HomePage::showEvent(QShowEvent* event)
+const std::vector<service::Outage>& HomePage::outages()
 {
-    QWidget::showEvent(event);
-    refresh();
+    if (!m_outages) {
+        m_outages = service::outagesOf(m_context.timeline.incidents());
+    }
+    return *m_outages;
 }
 
-void HomePage::showNeeds(const std::vector<service::Need>& needs)
+void HomePage::showNeeds()
 {
+    const std::vector<service::Need> needs =
+        namedNeeds(m_context.attention.needs(), m_context.clusters, outages());
     const TimePoint now = m_context.clock.now();
     std::vector<AttentionItem> others;
     for (const service::Need& need : needs) {
@@ -162,6 +188,9 @@ void HomePage::showNeeds(const std::vector<service::Need>& needs)
                                    BarAction::Rank::Primary, title});
             }
             m_first->setContent({glyph, tone, title, {}, {}, text}, actions);
+            if (!m_others->isVisibleTo(m_othersFold)) {
+                break;
+            }
         } else {
             others.push_back(
                 {need.id, glyph, tone, sentences({title, text}), need.action.translated()});
@@ -171,63 +200,103 @@ void HomePage::showNeeds(const std::vector<service::Need>& needs)
         m_first->setContent({});
     }
     m_others->setItems(others);
+    const qsizetype more = std::max<qsizetype>(std::ssize(needs) - 1, 0);
     m_othersFold->setTitle(
-        Text::tr("%n more issues need attention", "%n more issue needs attention", others.size())
+        Text::tr("%n more issues need attention", "%n more issue needs attention", more)
             .translated());
-    m_needsCard->setVisible(!others.empty());
+    m_needsCard->setVisible(more > 0);
 }
 
-void HomePage::refresh()
+ClusterRow HomePage::rowOf(service::ClusterService& cluster,
+                           const service::DistinctNames& names) const
 {
     const TimePoint now = m_context.clock.now();
-    m_backups.keepUp();
-    const service::BoardPtr board = m_context.certificates != nullptr
-                                        ? m_context.certificates->board()
-                                        : std::make_shared<const service::Board>();
+    const service::StatusPtr status = cluster.status();
+    const ClusterId& id = status->identity.id;
+    ClusterRow row = clusterRow(names, cluster, m_context.runs, now);
+    if (const auto* exchange = activeExchange(m_context, id)) {
+        row.work = dotted({row.work, exchange->title().translated()});
+    }
+    row.system = systemTitle(cluster);
+    row.certificates = m_context.certificates != nullptr
+                           ? certificatesEnd(*m_context.certificates->board(), id, now)
+                           : certificatesEnd({}, id, now);
+    if (m_context.updates != nullptr) {
+        const Text why = m_context.updates->whyNotCovered(id);
+        row.hasUpdatesPage = why.isEmpty();
+        row.updates =
+            why.isEmpty() ? updatesMark(m_context.updates->of(id), now) : noDate(why.translated());
+    }
+    row.versions = versionsOf(cluster);
+    const auto reported = reportedBackupIn(*status->snapshot, now);
+    row.backup = reported ? lastBackup(*reported, now) : lastBackup(m_backups.of(id), now);
+    return row;
+}
+
+void HomePage::showRows(const ClusterIds& clusters)
+{
+    const service::DistinctNames names(m_context.clusters);
+    bool hasChanged = false;
+    for (const ClusterId& id : clusters) {
+        if (auto* service = m_context.clusters.service(id)) {
+            const ClusterRow row = rowOf(*service, names);
+            hasChanged |= std::exchange(m_rows[id], row) != row;
+        } else {
+            hasChanged |= m_rows.erase(id) > 0;
+        }
+    }
+    if (!hasChanged) {
+        return;
+    }
     std::vector<ClusterRow> rows;
     qsizetype nodes = 0;
     for (const ClusterId& id : m_context.clusters.clusters()) {
-        if (auto* service = m_context.clusters.service(id)) {
-            ClusterRow& row =
-                rows.emplace_back(clusterRow(m_context.clusters, *service, m_context.runs, now));
-            if (const auto* exchange = activeExchange(m_context, id)) {
-                row.work = dotted({row.work, exchange->title().translated()});
-            }
-            row.system = systemTitle(*service);
-            row.certificates = certificatesEnd(*board, id, now);
-            if (m_context.updates != nullptr) {
-                row.updates = updatesMark(m_context.updates->of(id), now);
-            }
-            row.versions = versionsOf(*service);
-            const auto reported = reportedBackupIn(*service->status()->snapshot, now);
-            row.backup = reported ? lastBackup(*reported, now) : lastBackup(m_backups.of(id), now);
-            nodes += static_cast<qsizetype>(service->status()->snapshot->nodes.size());
+        if (const auto row = m_rows.find(id); row != m_rows.end()) {
+            rows.push_back(row->second);
+            nodes += row->second.nodes;
         }
     }
     m_counts->setText(dotted({Text::tr("%n clusters", "%n cluster", rows.size()).translated(),
                               Text::tr("%n nodes", "%n node", nodes).translated()}));
+    m_table->fitHeight(std::max(static_cast<int>(rows.size()), 1));
+    m_model->setRows(std::move(rows));
+}
+
+void HomePage::showSummary()
+{
+    const TimePoint now = m_context.clock.now();
+    m_minute = std::chrono::floor<std::chrono::minutes>(now);
     auto issues = m_context.attention.needs();
     std::erase_if(issues, std::not_fn(isIssue));
     m_banner->setText(homeBanner(issues, m_context.clusters, now));
-    const auto outages = service::outagesOf(m_context.timeline.incidents());
-    std::vector<service::Need> needs = m_context.attention.needs();
-    for (service::Need& need : needs) {
-        if (const auto* of = m_context.clusters.service(need.cluster)) {
-            need.clusterName = clusterName(m_context.clusters, of->status()->identity);
-        }
-        const auto ongoing = std::ranges::find_if(outages, [&need](const service::Outage& each) {
-            return each.cluster == need.cluster && each.isOfCluster() && !each.end;
-        });
-        if (need.kind == service::Need::Kind::Quorum && ongoing != outages.end()) {
-            need.since = ongoing->start; // the need itself is new after a sleep or restart
-        }
+    showNeeds();
+    showEvents();
+    if (m_happened->isVisibleTo(this)) {
+        const auto which = static_cast<Happened>(m_which->currentIndex());
+        m_happened->setData(happenedData(m_context.clusters, chosen(outages(), which), now));
     }
-    showNeeds(needs);
-    m_table->fitHeight(std::max(static_cast<int>(rows.size()), 1));
-    m_model->setRows(std::move(rows));
-    const auto shown = chosen(outages, static_cast<Happened>(m_which->currentIndex()));
-    m_happened->setData(happenedData(m_context.clusters, shown, now));
-    m_events->setItems(happenedEvents(m_context.clusters, shown, now));
+}
+
+void HomePage::showEvents()
+{
+    m_events->setItems(happenedEvents(m_context.clusters, outages(),
+                                      static_cast<Happened>(m_which->currentIndex()),
+                                      m_context.clock.now()));
+}
+
+void HomePage::tick()
+{
+    const TimePoint now = m_context.clock.now();
+    m_backups.keepUp();
+    showRows(m_news->takeDue());
+    if (std::chrono::floor<std::chrono::minutes>(now) != m_minute) {
+        showSummary();
+        return;
+    }
+    QuorumBannerText banner = m_banner->text();
+    banner.age = oldestStatusText(m_context.clusters, now);
+    m_banner->setText(banner);
+    showEvents(); // with the length of an ongoing outage
 }
 
 } // namespace quorate::ui

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/service/change/LastBackups.h"
-#include "ui/context/UiContext.h"
+#include "ui/cluster/ClusterNews.h"
 #include "ui/home/HomeFacts.h"
 
 #include <QWidget>
@@ -24,23 +24,32 @@ class HomePage final : public QWidget {
 
 public:
     HomePage(const UiContext& context, QWidget* parent);
-    void refresh();
+    void tick(); ///< once a second, while it is shown
 
 Q_SIGNALS:
     void needChosen(const quorate::service::Need& need);
-    void clusterChosen(const quorate::ClusterId& id);
-
-protected:
-    void showEvent(QShowEvent* event) override;
+    void linkChosen(const QString& target); ///< as in Pane
 
 private:
     QWidget* makeHead();
     QWidget* makeClusters();
     QWidget* makeHappened();
-    void showNeeds(const std::vector<service::Need>& needs);
+    void followChanges();
+    void openCell(const QString& id);
+    [[nodiscard]] ClusterRow rowOf(service::ClusterService& cluster,
+                                   const service::DistinctNames& names) const;
+    void showRows(const ClusterIds& clusters);
+    void showSummary();
+    void showNeeds();
+    void showEvents();
+    [[nodiscard]] const std::vector<service::Outage>& outages();
 
     const UiContext& m_context;
     service::LastBackups m_backups;
+    ClusterNews* m_news = nullptr;
+    std::map<ClusterId, ClusterRow> m_rows;
+    std::optional<std::vector<service::Outage>> m_outages; ///< nullopt: to be read again
+    TimePoint m_minute{};                                  ///< of the last summary
     TextLabel* m_counts = nullptr;
     QuorumBanner* m_banner = nullptr;
     Card* m_needsCard = nullptr;

@@ -4,6 +4,7 @@
 #include "core/base/PlainFile.h"
 #include "core/platform/feature/Products.h"
 #include "core/service/change/ProductChanges.h"
+#include "ui/cluster/Pane.h"
 #include "ui/cluster/Practice.h"
 #include "ui/common/dialog/Dialogs.h"
 
@@ -185,14 +186,13 @@ void ActivationTable::compare()
 
 void ActivationTable::installPracticeFile()
 {
-    deliver(makePracticeActivation(*cluster(), this), this,
-            [this, asked = cluster()](const Result<QString>& path) {
-                if (!path) {
-                    context().dialogs.showError(path.error(), [] {});
-                } else if (asked == cluster()) {
-                    install({*path});
-                }
-            });
+    deliver(makePracticeActivation(*cluster(), this), this, [this](const Result<QString>& path) {
+        if (!path) {
+            context().dialogs.showError(path.error(), [] {});
+        } else if (!isPutAside(*this)) {
+            install({*path});
+        }
+    });
 }
 
 void ActivationTable::askFiles()
@@ -268,8 +268,8 @@ void ActivationTable::askVersion(const QString& product)
                               .text = tr("Select the version to remove."),
                               .options = options,
                               .action = tr("Next")},
-                             [guard = QPointer(this), asked = cluster(), files](int option) {
-                                 if (guard && option >= 0 && asked == guard->cluster()) {
+                             [guard = QPointer(this), files](int option) {
+                                 if (guard && option >= 0) {
                                      guard->askNodes(files[std::size_t(option)]);
                                  }
                              });
@@ -290,12 +290,12 @@ void ActivationTable::askNodes(const product::Activation& file)
          .text = tr("Select the nodes to remove it from."),
          .options = names,
          .action = tr("Next")},
-        [guard = QPointer(this), asked = cluster(), holders, file](const QList<int>& options) {
+        [guard = QPointer(this), holders, file](const QList<int>& options) {
             Nodes chosen;
             for (const int option : options) {
                 chosen.push_back(holders[std::size_t(option)]);
             }
-            if (guard && !chosen.empty() && asked == guard->cluster()) {
+            if (guard && !chosen.empty()) {
                 const QString keepIn = service::activationFolder(guard->context().home);
                 guard->ask(service::removeActivations(chosen, {file.file}, keepIn), tr("Remove"));
             }

@@ -148,13 +148,6 @@ BackupsPage::BackupsPage(const UiContext& context, QWidget* parent)
     connect(m_prune, &QPushButton::clicked, this, &BackupsPage::prune);
 }
 
-void BackupsPage::onOtherCluster()
-{
-    m_backups.forget();
-    m_notice->setNotice(Glyph::None, Tone::Plain, {});
-    showBackups();
-}
-
 void BackupsPage::refresh()
 {
     m_backups.keepUp(cluster());

@@ -23,7 +23,6 @@ public:
 
 protected:
     void refresh() override;
-    void onOtherCluster() override;
 
 private:
     using Backups = std::vector<product::Backup>;

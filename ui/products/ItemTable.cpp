@@ -126,12 +126,9 @@ BarAction ItemTable::action(const char* name, const QString& title, std::functio
 
 void ItemTable::ask(const service::Change& change, const QString& verb)
 {
-    askChange(m_context, this, {m_cluster->status()->identity.id, change, verb},
-              [this, asked = m_cluster, title = change.title](const Result<int>& done) {
-                  if (asked == m_cluster) {
-                      Q_EMIT changeEnded(title, done);
-                  }
-              });
+    askChange(
+        m_context, this, {m_cluster->status()->identity.id, change, verb},
+        [this, title = change.title](const Result<int>& done) { Q_EMIT changeEnded(title, done); });
 }
 
 } // namespace quorate::ui

@@ -238,13 +238,6 @@ QWidget* MembersPage::makeForecast()
     return card;
 }
 
-void MembersPage::onOtherCluster()
-{
-    m_candidates.forget();
-    m_notice->setNotice(Glyph::None, Tone::Plain, {});
-    showMembers();
-}
-
 void MembersPage::refresh()
 {
     m_candidates.keepUp(cluster());
@@ -270,7 +263,7 @@ void MembersPage::showMembers()
             add(withProblem(
                 rowOf(voter, voter.node == status->assessment.leader, status->identity.rules),
                 status->assessment));
-            m_seenAsVoters[status->identity.id].insert(voter.node);
+            m_seenAsVoters.insert(voter.node);
         }
         for (const auto& learner : quorum::learnersOf(*status->snapshot, status->assessment)) {
             add(rowOf(learner, std::ranges::any_of(candidates(), [&learner](const auto& each) {
@@ -278,8 +271,7 @@ void MembersPage::showMembers()
                       })));
         }
         for (const quorum::Candidate& candidate : candidates()) {
-            MemberRow row =
-                rowOf(candidate, m_seenAsVoters[status->identity.id].contains(candidate.id));
+            MemberRow row = rowOf(candidate, m_seenAsVoters.contains(candidate.id));
             if (m_candidates.error()) { // the list is from an earlier poll
                 row.state = tr("Unknown");
                 row.tone = Tone::Unknown;
@@ -353,8 +345,8 @@ void MembersPage::askHost(const std::optional<NodeId>& leaving)
                  const auto host = nodeOfHost(text);
                  return host ? QString() : host.error().cure.translated();
              }},
-        [guard = QPointer(this), asked = cluster(), leaving](const QString& host) {
-            if (guard && !host.isEmpty() && asked == guard->cluster()) {
+        [guard = QPointer(this), leaving](const QString& host) {
+            if (guard && !host.isEmpty()) {
                 guard->askFor({leaving, service::hostCandidate(host)});
             }
         });
@@ -378,8 +370,8 @@ void MembersPage::askReplacement()
          .text = tr("Select the node that will take its place."),
          .options = names,
          .action = tr("Next")},
-        [guard = QPointer(this), asked = cluster(), wanted, all = candidates()](int option) {
-            if (guard && option >= 0 && asked == guard->cluster()) {
+        [guard = QPointer(this), wanted, all = candidates()](int option) {
+            if (guard && option >= 0) {
                 guard->askFor({wanted.leaving, all[static_cast<std::size_t>(option)]});
             }
         });
@@ -397,13 +389,11 @@ void MembersPage::askFor(const service::MemberWish& wish)
     deliver(service::checkNewcomer(*cluster(), wish.newcomer->id,
                                    service::activationFolder(m_context.home)),
             this,
-            [this, asked = cluster(),
-             leaving = wish.leaving](const Result<service::NewcomerCheck>& check) {
-                if (asked != cluster()) {
-                    return;
-                }
+            [this, wish, leaving = wish.leaving](const Result<service::NewcomerCheck>& check) {
                 if (!check) {
                     m_notice->setError(check.error());
+                } else if (isPutAside(*this)) {
+                    postpone(wish);
                 } else if (check->fix.steps.empty()) {
                     confirm({leaving, check->newcomer});
                 } else {
@@ -412,15 +402,24 @@ void MembersPage::askFor(const service::MemberWish& wish)
             });
 }
 
+/// The question waits until the user is back on this cluster.
+void MembersPage::postpone(const service::MemberWish& wish)
+{
+    m_postponed = wish;
+    m_notice->setNotice(Glyph::Pause, Tone::Plain,
+                        tr("The checks ended while another page was shown. No changes were made."),
+                        tr("Continue…"));
+}
+
 void MembersPage::offerSync(const service::MemberWish& wish, service::Change fix)
 {
     const QString name = wish.newcomer->name;
     fix.consequence = Text::sentences(
         {Text::tr("%1 cannot join: %2").arg(name, wish.newcomer->difference), fix.consequence});
     askChange(m_context, this, {cluster()->status()->identity.id, fix, tr("Sync products")},
-              [this, asked = cluster(), wish, name, title = fix.title](const Result<int>& done) {
+              [this, wish, name, title = fix.title](const Result<int>& done) {
                   m_candidates.askSoon();
-                  if (!done || asked != cluster()) {
+                  if (!done) {
                       showOutcome(*m_notice, title, done);
                       return;
                   }
@@ -434,15 +433,14 @@ void MembersPage::offerSync(const service::MemberWish& wish, service::Change fix
 
 void MembersPage::askOverrides(const service::MemberWish& wish, const service::CheckResults& checks)
 {
-    ui::askOverrides(
-        m_context.dialogs, checks,
-        [guard = QPointer(this), asked = cluster(), wish](const QStringList& overrides) {
-            if (guard && asked == guard->cluster()) {
-                service::MemberWish again = wish;
-                again.overrides += overrides;
-                guard->confirm(again);
-            }
-        });
+    ui::askOverrides(m_context.dialogs, checks,
+                     [guard = QPointer(this), wish](const QStringList& overrides) {
+                         if (guard) {
+                             service::MemberWish again = wish;
+                             again.overrides += overrides;
+                             guard->confirm(again);
+                         }
+                     });
 }
 
 void MembersPage::confirm(const service::MemberWish& wish)
@@ -454,35 +452,35 @@ void MembersPage::confirm(const service::MemberWish& wish)
     if (wish.newcomer && wish.newcomer->isHost) {
         m_notice->setNotice(Glyph::Ring, Tone::Plain, tr("Checking %1…").arg(wish.newcomer->name));
     }
-    deliver(
-        service::prepareWish(*cluster(), wish), this,
-        [this, asked = cluster(), action, wish](const Result<service::MemberWish>& checked) {
-            if (asked != cluster()) {
-                return;
-            }
-            if (!checked) {
-                m_notice->setError(checked.error());
-                return;
-            }
-            if (const auto allowed = service::checksAllow(checked->checks); !allowed) {
-                m_notice->setError(allowed.error());
-                askOverrides(wish, checked->checks);
-                return;
-            }
-            auto change = service::changeMembers(*checked, *cluster());
-            if (checked->newcomer && !checked->newcomer->isHost
-                && m_seenAsVoters[asked->status()->identity.id].contains(checked->newcomer->id)) {
-                change.risks.append(Text::tr("%1 was a member and must be reset before it "
-                                             "rejoins. Quorate cannot verify the reset.")
-                                        .arg(checked->newcomer->name));
-            }
-            m_notice->setNotice(Glyph::None, Tone::Plain, {});
-            askChange(m_context, this, {cluster()->status()->identity.id, change, action},
-                      [this, title = change.title](const Result<int>& done) {
-                          showOutcome(*m_notice, title, done);
-                          m_candidates.askSoon();
-                      });
-        });
+    deliver(service::prepareWish(*cluster(), wish), this,
+            [this, action, wish](const Result<service::MemberWish>& checked) {
+                if (!checked) {
+                    m_notice->setError(checked.error());
+                    return;
+                }
+                if (isPutAside(*this)) {
+                    postpone(wish);
+                    return;
+                }
+                if (const auto allowed = service::checksAllow(checked->checks); !allowed) {
+                    m_notice->setError(allowed.error());
+                    askOverrides(wish, checked->checks);
+                    return;
+                }
+                auto change = service::changeMembers(*checked, *cluster());
+                if (checked->newcomer && !checked->newcomer->isHost
+                    && m_seenAsVoters.contains(checked->newcomer->id)) {
+                    change.risks.append(Text::tr("%1 was a member and must be reset before it "
+                                                 "rejoins. Quorate cannot verify the reset.")
+                                            .arg(checked->newcomer->name));
+                }
+                m_notice->setNotice(Glyph::None, Tone::Plain, {});
+                askChange(m_context, this, {cluster()->status()->identity.id, change, action},
+                          [this, title = change.title](const Result<int>& done) {
+                              showOutcome(*m_notice, title, done);
+                              m_candidates.askSoon();
+                          });
+            });
 }
 
 } // namespace quorate::ui

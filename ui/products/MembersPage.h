@@ -6,7 +6,6 @@
 #include "ui/cluster/Reading.h"
 #include "ui/common/table/SnapshotTableModel.h"
 
-#include <map>
 #include <set>
 
 class QPushButton;
@@ -41,7 +40,6 @@ public:
 
 protected:
     void refresh() override;
-    void onOtherCluster() override;
 
 private:
     QWidget* makeButtons();
@@ -53,6 +51,7 @@ private:
     void askReplacement();
     void askHost(const std::optional<NodeId>& leaving);
     void askFor(const service::MemberWish& wish);
+    void postpone(const service::MemberWish& wish);
     void offerSync(const service::MemberWish& wish, service::Change fix);
     void askOverrides(const service::MemberWish& wish,
                       const std::vector<procedure::CheckResult>& checks);
@@ -70,8 +69,7 @@ private:
     QPushButton* m_reinitialise = nullptr;
     using Candidates = std::vector<quorum::Candidate>;
     Reading<Candidates> m_candidates;
-    std::map<ClusterId, std::set<NodeId>>
-        m_seenAsVoters;              ///< a candidate among these has been removed
+    std::set<NodeId> m_seenAsVoters; ///< a candidate among these has been removed
     service::MemberWish m_postponed; ///< until the newcomer's products are in sync
 };
 

@@ -152,14 +152,10 @@ void ProductsPane::focusFilter()
 
 void ProductsPane::onOtherCluster()
 {
-    m_isChosenByUser = false;
-    m_isFilterWanted = false;
-    m_outcome->setNotice(Glyph::None, Tone::Plain, {});
     m_change->setCluster(cluster());
     for (ItemTable* table : m_tables) {
         table->setCluster(cluster());
     }
-    m_filter->setText({});
     if (cluster() == nullptr) {
         return;
     }

@@ -121,8 +121,8 @@ void ServerTable::askPassphrase(const NodeId& primary)
          .label = tr("Shared passphrase for all servers (at least 8 characters)"),
          .action = tr("Next"),
          .secret = true},
-        [guard = QPointer(this), asked = cluster(), primary](const QString& text) {
-            if (!guard || text.isEmpty() || asked != guard->cluster() || !guard->m_states.value()) {
+        [guard = QPointer(this), primary](const QString& text) {
+            if (!guard || text.isEmpty() || !guard->m_states.value()) {
                 return;
             }
             const States& servers = *guard->m_states.value();

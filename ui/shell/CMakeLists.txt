@@ -42,8 +42,14 @@ quorate_library(NAME ui_shell
     PaneStack.h
     PracticeMenu.cpp
     PracticeMenu.h
+    RemovedRunPane.cpp
+    RemovedRunPane.h
+    Sidebar.cpp
+    Sidebar.h
     SideDelegate.cpp
     SideDelegate.h
+    SideList.cpp
+    SideList.h
     StatusStrip.cpp
     StatusStrip.h
     Support.cpp

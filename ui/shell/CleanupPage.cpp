@@ -2,8 +2,9 @@
 #include "ui/shell/CleanupPage.h"
 
 #include "core/domain/HostNotes.h"
+#include "core/service/cluster/KnownClusters.h"
 #include "core/service/run/RunService.h"
-#include "ui/cluster/StateWords.h"
+#include "ui/cluster/ClusterNews.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
@@ -16,12 +17,15 @@ namespace quorate::ui {
 std::vector<CleanupTask> cleanupTasks(const UiContext& context)
 {
     std::vector<CleanupTask> tasks;
-    const auto runs = context.runs.runs();
+    std::map<ClusterId, std::vector<service::RunSummaryPtr>> runsOf;
+    for (const auto& view : context.runs.runs()) {
+        runsOf[view->cluster.id].push_back(view);
+    }
     for (const ClusterId& id : context.clusters.clusters()) {
+        const auto& runs = runsOf[id];
         TextList open = service::openObligations(runs, id);
         for (const auto& view : runs) {
-            for (const Text& title :
-                 view->cluster.id == id ? service::openTitles(*view) : TextList()) {
+            for (const Text& title : service::openTitles(*view)) {
                 if (open.removeOne(title)) {
                     tasks.push_back({id, view->id, title});
                 }
@@ -58,30 +62,16 @@ CleanupPage::CleanupPage(const UiContext& context, QWidget* parent)
     column->addWidget(m_empty, 1);
     connect(m_list, &AttentionList::actionChosen, this,
             [this](const QString& id) { Q_EMIT runChosen(RunId{id.section(u' ', 1)}); });
-    connect(&context.runs, &service::RunService::runsChanged, this, &CleanupPage::refresh);
-    connect(&context.runs, &service::RunService::runChanged, this, &CleanupPage::refresh);
-    connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this,
-            &CleanupPage::refresh);
-    connect(&context.clusters, &service::ClusterRegistry::statusChanged, this, [this] {
-        if (!isHidden()) {
-            refresh();
-        }
-    });
-    refresh();
-}
-
-void CleanupPage::showEvent(QShowEvent* event)
-{
-    refresh();
-    QWidget::showEvent(event);
+    connect(new ClusterNews(context, *this), &ClusterNews::arrived, this, &CleanupPage::refresh);
 }
 
 void CleanupPage::refresh()
 {
+    const service::DistinctNames names(m_context.clusters);
     std::vector<AttentionItem> items;
     for (const CleanupTask& task : cleanupTasks(m_context)) {
         const service::StatusPtr status = m_context.clusters.service(task.cluster)->status();
-        const QString name = clusterName(m_context.clusters, status->identity);
+        const QString name = names.of(status->identity);
         const Text title = !task.run.isEmpty() && task.run == status->hold.run
                                ? Text::sentences({task.title, service::leaveCleanupText()})
                                : task.title;

@@ -30,9 +30,6 @@ public:
 Q_SIGNALS:
     void runChosen(const quorate::RunId& id);
 
-protected:
-    void showEvent(QShowEvent* event) override;
-
 private:
     void refresh();
 

@@ -1,55 +1,43 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/cluster/StateWords.h"
-#include "ui/context/UiContext.h"
+#include "core/service/cluster/KnownClusters.h"
+#include "ui/cluster/ClusterNews.h"
+#include "ui/shell/SideList.h"
 
-#include <QListWidget>
-#include <QWidget>
-
-class QPushButton;
+class QLineEdit;
 
 namespace quorate::ui {
 
-/// The sidebar: clusters with state, name and margin, and the pages for all clusters. Keyboard:
-/// arrow keys, Enter.
+/// The sidebar's clusters with their states, grouped by environment. A long list has a filter.
 class ClusterList final : public QWidget {
     Q_OBJECT
 
 public:
     ClusterList(const UiContext& context, QWidget* parent);
-    void setCurrent(const ClusterId& id); ///< empty: the home page
-    void mark(const QString& target);     ///< highlights that link until the next setCurrent
-    [[nodiscard]] std::optional<ClusterId> current() const;
-    void refresh();     ///< texts, ages, counts
-    void refreshWork(); ///< only the run and obligation counts
-
-Q_SIGNALS:
-    void homeChosen();
-    void clusterChosen(const quorate::ClusterId& id);
-    void clusterClicked();                  ///< any mouse click, even on the current cluster
-    void workChosen(const QString& target); ///< a link, such as "runs"
-    void connectRequested();
+    [[nodiscard]] SideList& list() { return *m_list; }
+    void refresh(const ClusterIds& clusters);
+    void focusFilter(); ///< also of a short list
 
 protected:
-    void resizeEvent(QResizeEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void fitWork();
-    void rebuildClusters();
-    void refreshCluster(const ClusterId& id);
-    void refreshItem(QListWidgetItem& item);
-    void refreshHome();
-    QListWidget* makeList(const QString& name, const QString& spoken);
-    [[nodiscard]] int activeRuns() const;
+    struct Entry {
+        SideRow row;
+        Environment environment = Environment::Untagged;
+        QString words; ///< that the filter searches
+        bool operator==(const Entry&) const = default;
+    };
+    [[nodiscard]] Entry entryOf(service::ClusterService& cluster,
+                                const service::DistinctNames& names) const;
+    void showRows();
 
     const UiContext& m_context;
-    QPushButton* m_home = nullptr;
-    QListWidget* m_clusters = nullptr;
-    QListWidget* m_work = nullptr;
-    QPushButton* m_connect = nullptr;
-    bool m_filling = false;
+    QLineEdit* m_filter;
+    QWidget* m_noMatch;
+    SideList* m_list;
+    std::map<ClusterId, Entry> m_entries;
 };
 
 } // namespace quorate::ui

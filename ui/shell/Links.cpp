@@ -45,8 +45,8 @@ void Links::followLink(const QString& target)
         }
     } else if (target == QLatin1String("alerts")) {
         Q_EMIT alertsChosen();
-    } else if (target == QLatin1String("runs")) {
-        openRuns();
+    } else if (target == QLatin1String("home")) {
+        m_window.showHome();
     } else if (target.startsWith(QLatin1String("run:"))) {
         m_window.showRun(RunId{target.mid(4)});
     } else if (target == QLatin1String("cleanup")) {
@@ -82,6 +82,9 @@ void Links::followLink(const QString& target)
     } else if (target.startsWith(QLatin1String("reinitialise:"))) {
         followLink(QStringLiteral("members"));
         m_window.findChild<MembersPage*>()->reinitialise(NodeId{target.section(u':', 1)});
+    } else if (target.startsWith(WorkLink::kPrefix)) {
+        m_window.showPaneOfSome(QStringLiteral("upgradePane"));
+        m_window.upgradePane().startWork(WorkLink::of(target));
     } else if (target.startsWith(QLatin1String("task:"))) {
         openTask(target.section(u':', 1, 1), target.section(u':', 2));
     } else if (target.startsWith(QLatin1String("plan:"))) {
@@ -191,23 +194,6 @@ void Links::openNeed(const service::Need& need)
         m_window.showHome();
     }
     followLink(need.target);
-}
-
-/// Lists the runs of the cluster that has an active one, or opens the home page if several do.
-void Links::openRuns()
-{
-    auto runs = m_context.runs.runs(); // newest first
-    const auto isActive = [](const auto& view) { return !run::isEnded(view->phase); };
-    if (std::ranges::count_if(runs, isActive) > 1) {
-        m_window.showHome();
-        return;
-    }
-    std::stable_partition(runs.begin(), runs.end(), isActive);
-    if (!runs.empty() && m_context.clusters.service(runs.front()->cluster.id) != nullptr) {
-        m_window.showCluster(runs.front()->cluster.id);
-    }
-    m_window.showPaneOfSome(QStringLiteral("upgradePane"));
-    m_window.upgradePane().showRuns();
 }
 
 /// Opens the newest run with open obligations, preferably of the current cluster.

@@ -31,7 +31,6 @@ private:
     void openPlan(const QString& path);
     void openTask(const QString& id, const QString& subject);
     void openPane(const QString& target);
-    void openRuns();
     void openObligations();
 
     const UiContext& m_context;

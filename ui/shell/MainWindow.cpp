@@ -16,11 +16,12 @@
 #include "ui/shell/CleanupPage.h"
 #include "ui/shell/ClusterActions.h"
 #include "ui/shell/ClusterHeader.h"
-#include "ui/shell/ClusterList.h"
 #include "ui/shell/MenuBar.h"
 #include "ui/shell/NeedBar.h"
 #include "ui/shell/Panes.h"
 #include "ui/shell/PracticeMenu.h"
+#include "ui/shell/RemovedRunPane.h"
+#include "ui/shell/Sidebar.h"
 #include "ui/shell/StatusStrip.h"
 #include "ui/shell/WindowInput.h"
 #include "ui/upgrade/UpgradePane.h"
@@ -58,7 +59,7 @@ MainWindow::MainWindow(const UiContext& context, QWidget* parent)
     setWindowTitle(tr("Quorate"));
     setMinimumSize(kSmallestSize);
     m_nodeActions = new NodeActions(context, this);
-    m_list = new ClusterList(context, this);
+    m_side = new Sidebar(context, m_sidePages, this);
     m_header = new ClusterHeader(context, this);
     m_stack = new PaneStack(this);
     m_work = new WorkWatch(context, this);
@@ -84,21 +85,14 @@ MainWindow::MainWindow(const UiContext& context, QWidget* parent)
     connect(m_nodeActions, &NodeActions::finished, m_strip, &StatusStrip::tellWithTime);
     connect(m_nodeActions, &NodeActions::logsChosen, m_links, &Links::showLogs);
     connect(m_nodeActions, &NodeActions::linkChosen, m_links, &Links::followLink);
-    connect(m_list, &ClusterList::clusterChosen, this, &MainWindow::showCluster);
-    connect(m_list, &ClusterList::homeChosen, this, &MainWindow::showHome);
-    connect(m_list, &ClusterList::clusterClicked, this, [this] {
-        if (auto* table = m_stack->shownPane()->findChild<TableView*>()) {
-            table->setFocus();
-        }
-    });
-    connect(m_list, &ClusterList::connectRequested, this, [this] { openConnectDialog(); });
-    connect(m_list, &ClusterList::workChosen, m_links, &Links::followLink);
+    connectSidebar();
     connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this, [this] {
         if (m_sidePane != nullptr) {
             showPane(m_sidePane->objectName());
         } else if (!m_current || m_context.clusters.service(*m_current) == nullptr) {
             showFirst();
         }
+        m_stack->discardRemoved(m_context.clusters);
     });
     m_timer = new QTimer(this);
     connect(m_timer, &QTimer::timeout, this, &MainWindow::tick);
@@ -107,6 +101,23 @@ MainWindow::MainWindow(const UiContext& context, QWidget* parent)
     restoreLayout();
     context.activity.look();
     showFirst();
+}
+
+void MainWindow::connectSidebar()
+{
+    connect(m_side, &Sidebar::clusterChosen, this, &MainWindow::showCluster);
+    // An arrow key after a click is meant for the nodes, not for the next cluster.
+    connect(m_side, &Sidebar::clusterClicked, this, [this] {
+        if (auto* table = m_current ? shownPane()->findChild<TableView*>() : nullptr) {
+            table->setFocus();
+        }
+    });
+    connect(m_side, &Sidebar::clusterMenuRequested, m_menus, &MenuBar::showClusterMenu);
+    connect(m_side, &Sidebar::connectRequested, this, [this] { openConnectDialog(); });
+    // The focus stays in the sidebar, so that the arrow keys lead on to the next page.
+    connect(m_side, &Sidebar::pageChosen, this, [this](const QString& link) {
+        link.startsWith(u"page:") ? showPane(link.section(u':', 1)) : m_links->followLink(link);
+    });
 }
 
 /// Shows the only cluster or, if there are several, the home page, which lists needs first.
@@ -144,7 +155,10 @@ void MainWindow::makePanes()
 
 void MainWindow::adopt(Pane* pane)
 {
-    connect(pane, &Pane::linkChosen, m_links, &Links::followLink);
+    // A late reply may emit a link while another cluster is shown.
+    connect(pane, &Pane::linkChosen, this, [this, own = m_current](const QString& target) {
+        own ? m_links->followLinkIn(*own, target) : m_links->followLink(target);
+    });
     connect(pane, &Pane::workEnded, m_work, &WorkWatch::tellWhenNothingIsUnderWay);
 }
 
@@ -201,6 +215,18 @@ std::optional<ClusterId> MainWindow::currentCluster() const { return m_current; 
 
 void MainWindow::showCluster(const ClusterId& id)
 {
+    chooseCluster(id);
+    m_current ? m_side->markCluster(id) : m_side->markPage(QStringLiteral("home"));
+    showPlace();
+    m_needBar->refresh();
+}
+
+/// Everything but the page and the sidebar.
+void MainWindow::chooseCluster(const ClusterId& id)
+{
+    if (m_current.value_or(ClusterId{}) != id) {
+        m_stack->putAside(); // before the node actions announce another cluster's node
+    }
     m_current = id.isEmpty() ? std::nullopt : std::optional(id);
     m_last = m_current ? m_current : m_last;
     m_sidePane = nullptr;
@@ -213,7 +239,6 @@ void MainWindow::showCluster(const ClusterId& id)
             service->setForeground(service == now);
         }
     }
-    m_list->setCurrent(id);
     m_nodeActions->setCluster(now);
     m_header->setCluster(now);
     m_stack->setCluster(now);
@@ -221,8 +246,6 @@ void MainWindow::showCluster(const ClusterId& id)
         m_header->tabs()->setCurrentIndex(0);
     }
     m_menus->onOtherCluster();
-    showPlace();
-    m_needBar->refresh();
     refreshBars();
 }
 
@@ -269,18 +292,20 @@ void MainWindow::restoreLayout()
 
 void MainWindow::tick()
 {
-    if (!isVisible()) {
+    if (!isOnScreen(*this)) {
         return;
     }
     m_needBar->refresh(); // the available space may have changed
     m_context.activity.look();
     const auto* now = cluster();
-    if (now == nullptr || m_context.clock.now() - now->status()->assessedAt > kStatusAge) {
-        m_header->refresh();
-        m_list->refresh();
-        shownPane() != nullptr ? shownPane()->tick() : refreshHome();
-    } else {
-        m_list->refreshWork(); // a recent status has already refreshed the rest
+    m_side->tick();
+    if (m_places->currentWidget() == m_home) {
+        m_home->tick();
+    } else if (m_sidePane != nullptr) {
+        m_sidePane->tick();
+    } else if (now != nullptr && m_context.clock.now() - now->status()->assessedAt > kStatusAge) {
+        m_header->refresh(); // a recent status has already done this
+        m_stack->shownPane()->tick();
     }
     refreshBars();
 }
@@ -301,7 +326,7 @@ void MainWindow::makePlaces()
     m_clusterPlace->hide();
     column->addWidget(m_places, 1);
     column->addWidget(makeNoticeArea(m_context.theme, {m_header->notice(), m_needBar}, main));
-    row->addWidget(grounded(m_list, Surface::Ground::Side, Qt::RightEdge));
+    row->addWidget(grounded(m_side, Surface::Ground::Side, Qt::RightEdge));
     row->addWidget(main, 1);
     setCentralWidget(central);
     connect(&m_context.theme, &Theme::changed, this, &MainWindow::fitSide);
@@ -313,7 +338,7 @@ void MainWindow::fitSide()
     const Theme& theme = m_context.theme;
     const int wanted = std::clamp(static_cast<int>(width() * kSideShareUsual),
                                   theme.px(kSideWidthLeast), theme.px(kSideWidth));
-    m_list->setFixedWidth(std::min(wanted, static_cast<int>(width() * kSideShare)));
+    m_side->setFixedWidth(std::min(wanted, static_cast<int>(width() * kSideShare)));
 }
 
 void MainWindow::resizeEvent(QResizeEvent* event)
@@ -325,7 +350,7 @@ void MainWindow::resizeEvent(QResizeEvent* event)
 void MainWindow::showSidePage(const PaneStack::Entry& entry)
 {
     if (m_current) {
-        showHome();
+        chooseCluster({});
     }
     QWidget*& place = m_sidePlaces[entry.name];
     if (place == nullptr) {
@@ -346,8 +371,8 @@ void MainWindow::showSidePage(const PaneStack::Entry& entry)
     }
     m_sidePane = place->findChild<Pane*>(entry.name);
     m_places->setCurrentWidget(place);
-    m_list->parentWidget()->show();
-    m_list->mark(QLatin1String("page:") + entry.name);
+    m_side->parentWidget()->show();
+    m_side->markPage(QLatin1String("page:") + entry.name);
     m_menus->onOtherCluster();
     m_needBar->refresh();
 }
@@ -365,7 +390,7 @@ void MainWindow::showPlace()
             m_home = new HomePage(m_context, m_places);
             m_places->addWidget(m_home);
             connect(m_home, &HomePage::needChosen, m_links, &Links::openNeed);
-            connect(m_home, &HomePage::clusterChosen, this, &MainWindow::showCluster);
+            connect(m_home, &HomePage::linkChosen, m_links, &Links::followLink);
         }
         m_places->setCurrentWidget(m_home);
     } else {
@@ -385,14 +410,7 @@ void MainWindow::showPlace()
         m_places->setCurrentWidget(m_welcome);
     }
     // Without clusters the sidebar has nothing to select.
-    m_list->parentWidget()->setVisible(m_places->currentWidget() != m_welcome);
-}
-
-void MainWindow::refreshHome()
-{
-    if (m_home != nullptr && m_home->isVisible()) {
-        m_home->refresh();
-    }
+    m_side->parentWidget()->setVisible(m_places->currentWidget() != m_welcome);
 }
 
 /// Whether the current page already shows this need.
@@ -400,6 +418,9 @@ bool MainWindow::isShown(const service::Need& need)
 {
     if (const auto* all = qobject_cast<CertificatesPane*>(m_sidePane)) {
         return need.kind == service::Need::Kind::Certificate && all->isListShown();
+    }
+    if (m_sidePane != nullptr && m_sidePane->objectName() == u"runsPane") {
+        return need.kind == service::Need::Kind::Run && need.target.startsWith(u"run:");
     }
     if (m_places->currentWidget() != m_clusterPlace) {
         return m_places->currentWidget() == m_home
@@ -456,17 +477,18 @@ void MainWindow::showPaneOfSome(const QString& name)
 
 void MainWindow::showCleanup()
 {
-    showHome();
     if (m_context.clusters.clusters().empty()) {
+        showHome();
         return;
     }
+    chooseCluster({});
     if (m_cleanup == nullptr) {
         m_cleanup = new CleanupPage(m_context, m_places);
         m_places->addWidget(m_cleanup);
         connect(m_cleanup, &CleanupPage::runChosen, this, &MainWindow::showCleanupOf);
     }
     m_places->setCurrentWidget(m_cleanup);
-    m_list->mark(QStringLiteral("cleanup"));
+    m_side->markPage(QStringLiteral("cleanup"));
     m_needBar->refresh();
 }
 
@@ -484,13 +506,17 @@ void MainWindow::showRun(const RunId& id)
                     : service::otherRunOf(*m_context.clusters.service(each)->status(), id)
                           != nullptr;
     });
-    if (view || where != clusters.end()) {
-        if (where != clusters.end() && m_current != *where) {
+    if (where != clusters.end()) {
+        if (m_current != *where) {
             showCluster(*where);
         }
         showPane(QStringLiteral("upgradePane"));
         upgradePane().showRun(id);
         m_needBar->refresh();
+    } else if (view) {
+        showSidePage(RemovedRunPane::entry(m_context));
+        m_side->markPage(QStringLiteral("page:runsPane"));
+        qobject_cast<RemovedRunPane*>(m_sidePane)->showRun(id);
     } else if (const auto problem = m_context.runs.problemOf(id)) {
         m_context.dialogs.showError(*problem, [] {});
     }

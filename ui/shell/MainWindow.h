@@ -18,10 +18,10 @@ namespace quorate::ui {
 
 class CleanupPage;
 class ClusterHeader;
-class ClusterList;
 class HomePage;
 class MenuBar;
 class NeedBar;
+class Sidebar;
 class StatusStrip;
 class UpgradePane;
 class WelcomePage;
@@ -52,7 +52,8 @@ public:
     void showCleanup(); ///< the cleanup tasks of all clusters
     void showCleanupOf(const RunId& id);
     void openConnectDialog(const QString& clusterFile = {});
-    [[nodiscard]] UpgradePane& upgradePane();
+    [[nodiscard]] UpgradePane& upgradePane(); ///< of the cluster that is shown
+    [[nodiscard]] Sidebar& sidebar() { return *m_side; }
     [[nodiscard]] NodeActions& nodeActions() { return *m_nodeActions; }
     [[nodiscard]] WorkWatch& work() { return *m_work; }
     [[nodiscard]] Links& links() { return *m_links; }
@@ -67,12 +68,13 @@ protected:
 private:
     QWidget* grounded(QWidget* content, Surface::Ground ground, Qt::Edges hairlines);
     void makePanes();
+    void connectSidebar();
     void makePlaces();
+    void chooseCluster(const ClusterId& id);
     void showPlace();
     void showSidePage(const PaneStack::Entry& entry);
     void adopt(Pane* pane);
     void showFirst();
-    void refreshHome();
     void refreshBars();
     void fitSide();
     void restoreLayout();
@@ -89,7 +91,7 @@ private:
     Links* m_links = nullptr;
     MenuBar* m_menus = nullptr;
     StatusStrip* m_strip = nullptr;
-    ClusterList* m_list = nullptr;
+    Sidebar* m_side = nullptr;
     ClusterHeader* m_header = nullptr;
     PaneStack* m_stack = nullptr;
     NeedBar* m_needBar = nullptr;

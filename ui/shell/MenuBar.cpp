@@ -5,7 +5,9 @@
 #include "core/service/connection/ConfirmedVoters.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/table/TableView.h"
+#include "ui/connect/ClustersDialog.h"
 #include "ui/connect/ConnectDialog.h"
+#include "ui/connect/ExportClusters.h"
 #include "ui/connect/HostsPage.h"
 #include "ui/products/NodePages.h"
 #include "ui/shell/AlertsDialog.h"
@@ -16,6 +18,7 @@
 #include "ui/shell/MainWindow.h"
 #include "ui/shell/PaneStack.h"
 #include "ui/shell/PracticeMenu.h"
+#include "ui/shell/Sidebar.h"
 #include "ui/shell/Support.h"
 #include "ui/upgrade/UpgradePane.h"
 
@@ -69,7 +72,7 @@ MenuBar::MenuBar(const UiContext& context, MainWindow& window, PaneStack& panes,
                              "renameAction", "readOnlyAction", "leaseAction"}) {
         m_clusterActions.append(findChild<QAction*>(QLatin1String(name)));
     }
-    for (const char* name : {"homeAction", "runsAction", "cleanupAction"}) {
+    for (const char* name : {"exportClustersAction", "homeAction", "findClusterAction", "cleanupAction"}) {
         m_anyClusterActions.append(findChild<QAction*>(QLatin1String(name)));
     }
     makeHelpMenu();
@@ -83,6 +86,8 @@ void MenuBar::makeClusterMenu()
             &QAction::triggered, this, [this] { m_window.openConnectDialog(); });
     connect(add(menu, tr("&Open file…"), QStringLiteral("openAction"), QKeySequence::Open),
             &QAction::triggered, this, &MenuBar::askForFile);
+    connect(add(menu, tr("E&xport clusters…"), QStringLiteral("exportClustersAction")),
+            &QAction::triggered, this, [this] { exportClusters(m_context); });
     connect(add(menu, tr("Ver&ify certificate…"), QStringLiteral("judgeAction")),
             &QAction::triggered, this, [this] { m_window.links().judgeCertificate({}); });
     makePracticeMenu(*menu);
@@ -90,6 +95,7 @@ void MenuBar::makeClusterMenu()
                 QKeySequence(QStringLiteral("Alt+Home"))),
             &QAction::triggered, &m_window, &MainWindow::showHome);
     menu->addSeparator();
+    const qsizetype firstOfCluster = menu->actions().size();
     connect(add(menu, tr("&Upgrade…"), QStringLiteral("upgradeAction"),
                 QKeySequence(QStringLiteral("Ctrl+U"))),
             &QAction::triggered, this, [this] {
@@ -116,6 +122,9 @@ void MenuBar::makeClusterMenu()
     connect(m_votersAction, &QAction::triggered, &m_actions, &ClusterActions::confirmVoters);
     connect(add(menu, tr("Remove &from Quorate…"), QStringLiteral("forgetAction")),
             &QAction::triggered, &m_actions, &ClusterActions::removeCluster);
+    m_clusterMenu = new QMenu(&m_window);
+    m_clusterMenu->setObjectName(QStringLiteral("clusterMenu"));
+    m_clusterMenu->addActions(menu->actions().mid(firstOfCluster));
     menu->addSeparator();
     QAction* alerts = add(menu, tr("Aler&ts…"), QStringLiteral("alertsAction"));
     alerts->setVisible(m_context.alerts != nullptr);
@@ -124,6 +133,11 @@ void MenuBar::makeClusterMenu()
             &QAction::triggered, &m_window, &QWidget::close);
     connect(add(menu, tr("&Quit"), QStringLiteral("quitAction"), QKeySequence::Quit),
             &QAction::triggered, &m_window.work(), &WorkWatch::quit);
+}
+
+void MenuBar::showClusterMenu(const QPoint& globalPosition)
+{
+    m_clusterMenu->popup(globalPosition);
 }
 
 void MenuBar::makePracticeMenu(QMenu& menu)
@@ -212,6 +226,9 @@ void MenuBar::makeEditMenu()
     menu->addSeparator();
     connect(add(menu, tr("&Filter"), QStringLiteral("filterAction"), QKeySequence::Find),
             &QAction::triggered, this, [this] { m_window.shownPane()->focusFilter(); });
+    connect(add(menu, tr("F&ind cluster"), QStringLiteral("findClusterAction"),
+                QKeySequence(QStringLiteral("Ctrl+K"))),
+            &QAction::triggered, &m_window.sidebar(), &Sidebar::focusFilter);
 }
 
 void MenuBar::addPageActions(QMenu& menu)
@@ -228,8 +245,6 @@ void MenuBar::addPageActions(QMenu& menu)
         connect(add(&menu, page.title, page.name + QStringLiteral("Action")), &QAction::triggered,
                 this, [this, name = page.name] { m_window.showPaneOfSome(name); });
     }
-    connect(add(&menu, tr("&Runs"), QStringLiteral("runsAction")), &QAction::triggered, this,
-            [this] { m_window.links().followLink(QStringLiteral("runs")); });
     connect(add(&menu, tr("&Pending cleanup"), QStringLiteral("cleanupAction")),
             &QAction::triggered, &m_window, &MainWindow::showCleanup);
 }
@@ -315,6 +330,8 @@ void MenuBar::showGuideOver(QWidget* owner)
         const auto* hosts = owner->findChild<HostsPage*>();
         page = QStringLiteral("connect");
         product = hosts->isVisible() ? hosts->system() : QString();
+    } else if (qobject_cast<ClustersDialog*>(owner) != nullptr) {
+        page = QStringLiteral("estate");
     } else if (qobject_cast<AlertsDialog*>(owner) != nullptr) {
         page = QStringLiteral("alerts");
     }

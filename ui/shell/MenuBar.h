@@ -30,6 +30,7 @@ public:
     void showGuide();
     void showGuideOver(QWidget* owner); ///< the window, or a dialog
     void showAlerts();
+    void showClusterMenu(const QPoint& globalPosition); ///< the actions on the shown cluster
 
 private:
     void makeClusterMenu();
@@ -44,6 +45,7 @@ private:
     PaneStack& m_panes;
     ClusterActions& m_actions;
     QPointer<GuideWindow> m_guide;
+    QMenu* m_clusterMenu = nullptr;
     PracticeMenu* m_practice = nullptr;
     EnvironmentMenu* m_environment = nullptr;
     QList<QAction*> m_clusterActions; ///< enabled only while a cluster is shown

@@ -5,11 +5,24 @@
 #include <QPainter>
 
 namespace quorate::ui {
+namespace {
+
+Tone sideToneOf(const QModelIndex& index, int role)
+{
+    return static_cast<Tone>(index.data(role).toInt());
+}
+
+} // namespace
 
 SideDelegate::SideDelegate(const Theme& theme, QObject* parent)
     : QStyledItemDelegate(parent)
     , m_theme(theme)
 {}
+
+int SideDelegate::glyphSizeOf(const QModelIndex& index) const
+{
+    return sideToneOf(index, kSideToneRole) == Tone::Plain ? m_theme.px(16) : m_theme.glyphSize();
+}
 
 /// Whether name and caption are too wide for one line.
 bool SideDelegate::isStacked(int width, const QModelIndex& index) const
@@ -19,7 +32,7 @@ bool SideDelegate::isStacked(int width, const QModelIndex& index) const
                          .horizontalAdvance(index.data(Qt::DisplayRole).toString())
                      + QFontMetrics(m_theme.font(TextStyle::Caption)).horizontalAdvance(caption);
     const int gaps = 4 * m_theme.px(8) + 2; // both widths are rounded
-    return !caption.isEmpty() && wide + m_theme.glyphSize() + gaps > width;
+    return !caption.isEmpty() && wide + glyphSizeOf(index) + gaps > width;
 }
 
 QSize SideDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const
@@ -30,24 +43,49 @@ QSize SideDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelInd
     return {m_theme.px(80), m_theme.rowHeight() + (isStacked(width, index) ? second : 0)};
 }
 
+void SideDelegate::paintHeading(QPainter& painter, const QStyleOptionViewItem& option,
+                                const QString& text) const
+{
+    const QRect room = option.rect.adjusted(m_theme.px(8), 0, -m_theme.px(8), -m_theme.px(4));
+    painter.setFont(m_theme.font(TextStyle::CaptionStrong));
+    painter.setPen(m_theme.color(Tone::Muted));
+    painter.drawText(room,
+                     static_cast<int>(QStyle::visualAlignment(option.direction,
+                                                              Qt::AlignLeft | Qt::AlignBottom)),
+                     painter.fontMetrics().elidedText(text, Qt::ElideMiddle, room.width()));
+}
+
+void SideDelegate::paintGround(QPainter& painter, const QStyleOptionViewItem& option) const
+{
+    const bool chosen = option.state.testFlag(QStyle::State_Selected);
+    const QRectF box = QRectF(option.rect).adjusted(0, 1, 0, -1);
+    if (chosen || option.state.testFlag(QStyle::State_MouseOver)) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(chosen ? m_theme.tokens().selection : m_theme.tokens().hover);
+        painter.drawRoundedRect(box, m_theme.px(6), m_theme.px(6));
+    }
+    if (option.state.testFlag(QStyle::State_HasFocus)) {
+        painter.setPen(m_theme.tokens().accent);
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRoundedRect(box.adjusted(0.5, 0.5, -0.5, -0.5), m_theme.px(6), m_theme.px(6));
+    }
+}
+
 void SideDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                          const QModelIndex& index) const
 {
     painter->save();
+    if (index.data(kSideIdRole).toString().isEmpty()) {
+        paintHeading(*painter, option, index.data().toString());
+        painter->restore();
+        return;
+    }
     painter->setRenderHint(QPainter::Antialiasing);
+    paintGround(*painter, option);
     const bool chosen = option.state.testFlag(QStyle::State_Selected);
-    const bool hovered = option.state.testFlag(QStyle::State_MouseOver);
+    const QColor ink = chosen ? m_theme.tokens().accent : m_theme.tokens().text;
+    const Tone tone = sideToneOf(index, kSideToneRole);
     const QRectF box = QRectF(option.rect).adjusted(0, 1, 0, -1);
-    if (chosen || hovered) {
-        painter->setPen(Qt::NoPen);
-        painter->setBrush(chosen ? m_theme.tokens().selection : m_theme.tokens().hover);
-        painter->drawRoundedRect(box, m_theme.px(6), m_theme.px(6));
-    }
-    if (option.state.testFlag(QStyle::State_HasFocus)) {
-        painter->setPen(m_theme.tokens().accent);
-        painter->setBrush(Qt::NoBrush);
-        painter->drawRoundedRect(box.adjusted(0.5, 0.5, -0.5, -0.5), m_theme.px(6), m_theme.px(6));
-    }
     const bool mirrored = option.direction == Qt::RightToLeft;
     const auto place = [&](const QRectF& rect) {
         return mirrored ? QRectF(box.left() + box.right() - rect.right(), rect.top(), rect.width(),
@@ -55,29 +93,28 @@ void SideDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                         : rect;
     };
     const int pad = m_theme.px(8);
-    const int glyphSize = m_theme.glyphSize();
+    const int glyphSize = glyphSizeOf(index);
     const QRectF glyphRect(box.left() + pad, box.center().y() - glyphSize / 2.0, glyphSize,
                            glyphSize);
     paintGlyph(*painter, place(glyphRect), static_cast<Glyph>(index.data(kSideGlyphRole).toInt()),
-               m_theme.color(static_cast<Tone>(index.data(kSideToneRole).toInt())), mirrored);
+               tone == Tone::Plain ? ink : m_theme.color(tone), mirrored);
 
     const bool stacked = isStacked(option.rect.width(), index);
     const QString caption = index.data(kSideCaptionRole).toString();
     painter->setFont(m_theme.font(TextStyle::Caption));
     const double captionWidth = painter->fontMetrics().horizontalAdvance(caption) + 1;
-    const Qt::Alignment far = mirrored ? Qt::AlignLeft : Qt::AlignRight;
-    const Qt::Alignment near = mirrored ? Qt::AlignRight : Qt::AlignLeft;
-    const bool hasGlyph = static_cast<Glyph>(index.data(kSideGlyphRole).toInt()) != Glyph::None;
-    const double left = hasGlyph ? glyphRect.right() + pad : glyphRect.left();
+    const Qt::Alignment far = QStyle::visualAlignment(option.direction, Qt::AlignRight);
+    const Qt::Alignment near = QStyle::visualAlignment(option.direction, Qt::AlignLeft);
+    const double left = glyphRect.right() + pad;
     const double below = stacked ? painter->fontMetrics().height() + m_theme.px(3) : 0;
-    painter->setPen(m_theme.color(static_cast<Tone>(index.data(kSideCaptionToneRole).toInt())));
+    painter->setPen(m_theme.color(sideToneOf(index, kSideCaptionToneRole)));
     painter->drawText(place(stacked ? QRectF(left, box.bottom() - below - m_theme.px(2),
                                              box.right() - left, below)
                                     : QRectF(box.right() - pad - captionWidth, box.top(),
                                              captionWidth, box.height())),
                       static_cast<int>((stacked ? near : far) | Qt::AlignVCenter), caption);
     painter->setFont(m_theme.font(chosen ? TextStyle::Strong : TextStyle::Body));
-    painter->setPen(chosen ? m_theme.tokens().accent : m_theme.tokens().text);
+    painter->setPen(ink);
     const double taken = stacked ? 0 : captionWidth + pad;
     const QRectF nameRect(left, box.top(), box.right() - pad - taken - left, box.height() - below);
     const QString name =

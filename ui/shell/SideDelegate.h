@@ -14,7 +14,7 @@ inline constexpr int kSideCaptionRole = Qt::UserRole + 4;
 inline constexpr int kSideCaptionToneRole = Qt::UserRole + 5;
 
 /// Paints a sidebar row: glyph, name, and a muted caption at the far end, or below the name if they
-/// do not both fit. The selected row has a rounded background.
+/// do not both fit. The selected row has a rounded background. A row without an id is a heading.
 class SideDelegate final : public QStyledItemDelegate {
     Q_OBJECT
 
@@ -26,6 +26,10 @@ public:
 
 private:
     [[nodiscard]] bool isStacked(int width, const QModelIndex& index) const;
+    [[nodiscard]] int glyphSizeOf(const QModelIndex& index) const;
+    void paintHeading(QPainter& painter, const QStyleOptionViewItem& option,
+                      const QString& text) const;
+    void paintGround(QPainter& painter, const QStyleOptionViewItem& option) const;
 
     const Theme& m_theme;
 };

@@ -8,6 +8,7 @@
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
+#include "ui/shell/PaneStack.h"
 #include "ui/upgrade/UpgradePane.h"
 
 #include <QGuiApplication>
@@ -131,8 +132,10 @@ bool WorkWatch::isActUnderWay() const { return !actsUnderWay().empty(); }
 
 bool WorkWatch::isStaging() const
 {
-    const auto* pane = m_window->findChild<UpgradePane*>();
-    return pane != nullptr && pane->isStaging();
+    const auto* stack = m_window->findChild<PaneStack*>();
+    return std::ranges::any_of(
+        stack->ofAllClusters(stack->indexOfName(QStringLiteral("upgradePane"))),
+        [](const Pane* pane) { return static_cast<const UpgradePane*>(pane)->isStaging(); });
 }
 
 bool WorkWatch::isReplacingCertificate() const

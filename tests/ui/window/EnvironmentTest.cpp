@@ -106,9 +106,9 @@ TEST_F(EnvironmentTest, TwoClustersOfOneNameAreToldApartInTheList)
     twin.identity.address = QStringLiteral("gateway.example.net");
     openUnpainted(fixtures::gatewayProd(), {twin, fixtures::keysEmea()});
     const auto* list = find<QListWidget>("clusterList");
-    EXPECT_TRUE(list->item(0)->text().contains(QStringLiteral("gateway.example.com")));
-    EXPECT_TRUE(list->item(1)->text().contains(QStringLiteral("gateway.example.net")));
-    EXPECT_EQ(list->item(2)->text(), QStringLiteral("keys-emea"));
+    EXPECT_TRUE(list->item(1)->text().contains(QStringLiteral("gateway.example.com")));
+    EXPECT_TRUE(list->item(2)->text().contains(QStringLiteral("gateway.example.net")));
+    EXPECT_EQ(list->findItems(QStringLiteral("keys-emea"), Qt::MatchExactly).size(), 1);
 }
 
 } // namespace

@@ -11,7 +11,6 @@
 #include "ui/common/widget/Notices.h"
 #include "ui/home/HomeFacts.h"
 #include "ui/home/HomePage.h"
-#include "ui/shell/ClusterList.h"
 #include "ui/shell/FileKind.h"
 #include "ui/shell/GuideWindow.h"
 #include "ui/upgrade/UpgradePane.h"
@@ -77,7 +76,9 @@ TEST_F(Home, ListsARunningChangeAsWork)
 {
     openTwo();
     const auto work = [this] {
-        return clusterRow(*clusters, clusters->at(0), runs, fixtures::sceneTime()).work;
+        return clusterRow(service::DistinctNames(*clusters), clusters->at(0), runs,
+                          fixtures::sceneTime())
+            .work;
     };
     Q_EMIT clusters->at(0).changeProgressed({.title = test::text("Replace node-3"), .steps = 2});
     EXPECT_EQ(work(), u"Replace node-3");
@@ -126,7 +127,7 @@ TEST_F(Home, ObligationsLeadToTheRunThatHasThemOpen)
     runs.add(other);
     openTwo();
     window->showHome();
-    Q_EMIT window->findChild<ClusterList*>()->workChosen(QStringLiteral("obligations"));
+    window->links().followLink(QStringLiteral("obligations"));
     EXPECT_EQ(window->currentCluster(), first());
     ASSERT_TRUE(window->upgradePane().isRunShown());
     EXPECT_TRUE(find<QWidget>("runDetails")->isVisible());
@@ -283,7 +284,7 @@ TEST_F(Home, AFirstStartIsAWelcomeAndNothingIsEnabledThatDoesNothing)
     EXPECT_FALSE(find<QAbstractButton>("welcomePracticeButton")->isVisible())
         << "there is no place for it";
     for (const char* action : {"refreshAction", "signInAction", "forgetAction", "upgradeAction",
-                               "runsAction", "filterAction", "drainAction", "homeAction"}) {
+                               "findClusterAction", "filterAction", "drainAction", "homeAction"}) {
         EXPECT_FALSE(find<QAction>(action)->isEnabled()) << action;
     }
     EXPECT_TRUE(find<QAction>("connectAction")->isEnabled());

@@ -87,6 +87,41 @@ TEST_F(MembersWindow, WhatANewcomerIsMissingIsNamedAndInstalledBeforeAMemberIsRe
     EXPECT_TRUE(dialogs.confirmations[1].title.endsWith(test::text("with node-4")));
 }
 
+TEST_F(MembersWindow, TheOutcomeOfAChangeWaitsOnThePageOfItsCluster)
+{
+    others = {fixtures::keysEmea()};
+    openMembers({"host 14.1.0"});
+    const Resolver<int> outcome;
+    clusters->at(0).changeOutcome = outcome.future();
+    memberRow(test::text("node-4"));
+    dialogs.confirmAnswers = {true};
+    ASSERT_TRUE(press("joinMemberButton"));
+    ASSERT_TRUE(test::waitUntil([&] { return clusters->at(0).changes.size() == 1; }));
+    const auto* own = find<NoticeBar>("membersNotice");
+    window->showCluster(clusters->clusters().back());
+    outcome.resolve(1);
+    ASSERT_TRUE(test::waitUntil([own] { return own->text().endsWith(u"node-4: done"); }));
+    EXPECT_EQ(find<NoticeBar>("membersNotice")->text(), u"");
+    window->showCluster(clusters->clusters().front());
+    EXPECT_TRUE(own->isVisible());
+}
+
+TEST_F(MembersWindow, ALateQuestionIsNotAskedOverAnotherCluster)
+{
+    others = {fixtures::keysEmea()};
+    openMembers({"host 14.1.0"});
+    memberRow(test::text("node-4"));
+    const auto* own = find<NoticeBar>("membersNotice");
+    find<QPushButton>("joinMemberButton")->click();
+    window->showCluster(clusters->clusters().back());
+    ASSERT_TRUE(test::waitUntil([own] { return own->text().contains(u"No changes were made"); }));
+    EXPECT_TRUE(dialogs.confirmations.empty());
+    window->showCluster(clusters->clusters().front());
+    dialogs.confirmAnswers = {false};
+    own->findChild<QPushButton*>()->click();
+    EXPECT_TRUE(test::waitUntil([&] { return dialogs.confirmations.size() == 1; }));
+}
+
 TEST_F(MembersWindow, AnSshHostIsCheckedBeforeItReplacesAMember)
 {
     const QString leader = openHosts("{check-newcomer: {check: fits}, remove-member: {run: out}, "

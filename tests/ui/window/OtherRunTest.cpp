@@ -30,7 +30,9 @@ TEST_F(OtherRunTest, AColleagueGetsNoAllClearButNoAlarmEither)
         banner.rest.toStdString(),
         testing::ContainsRegex(
             "anna@laptop is running .Upgrade to 3.5.16.*CHG-7.*Keep the other nodes in service"));
-    EXPECT_EQ(clusterRow(*clusters, clusters->at(0), runs, clock.now()).state.tone, Tone::Warn);
+    EXPECT_EQ(clusterRow(service::DistinctNames(*clusters), clusters->at(0), runs, clock.now())
+                  .state.tone,
+              Tone::Warn);
     EXPECT_TRUE(attention->needs().empty());
 }
 

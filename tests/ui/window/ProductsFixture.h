@@ -14,7 +14,8 @@ class ProductsWindow : public WindowFixture {
 protected:
     void openProducts(const QList<const char*>& onNode3)
     {
-        open(fixtures::gatewayProd());
+        openUnpainted(fixtures::gatewayProd(), others);
+        makeAllPanes();
         auto& platform = clusters->at(0).offline();
         for (const NodeRecord& node : clusters->at(0).status()->snapshot->nodes) {
             const bool isLast = node.name == test::text("node-3");
@@ -58,6 +59,8 @@ protected:
         clusters->at(0).setStatus(*clusters->at(0).status());
         test::drainEvents();
     }
+
+    std::vector<service::ClusterStatus> others; ///< further clusters, for `openProducts`
 };
 
 } // namespace quorate::ui

@@ -71,15 +71,6 @@ TEST_F(RunRecovery, AnOverrideIsConfirmedFirst)
     EXPECT_EQ(runs.commands[0].second, run::RunCommand::Override);
 }
 
-TEST_F(RunRecovery, TheRunsLinkListsTheRunsEvenDuringARun)
-{
-    show(fixtures::runAtNodeTwo());
-    find<QAction>("runsAction")->trigger();
-    test::drainEvents();
-    EXPECT_TRUE(window->upgradePane().isVisible());
-    EXPECT_FALSE(window->upgradePane().isRunShown());
-}
-
 TEST_F(RunRecovery, TheButtonsStayInPlaceWhenTheTextsAroundThemGrow)
 {
     run::RunView view = fixtures::runAtNodeTwo();
@@ -287,11 +278,9 @@ TEST_F(RunRecovery, TheHeaderOffersNoToleranceThatTheRunIsUsing)
     EXPECT_TRUE(banner->sentence().contains(u"A run is working on node-2"));
     EXPECT_FALSE(banner->sentence().contains(u"Survives"));
     EXPECT_EQ(banner->text().tone, Tone::Warn);
-    EXPECT_TRUE(find<QListWidget>("clusterList")
-                    ->item(0)
-                    ->data(Qt::AccessibleTextRole)
-                    .toString()
-                    .endsWith(u"run active"));
+    const QListWidgetItem* row = find<QListWidget>("clusterList")->item(1);
+    EXPECT_TRUE(test::waitUntil(
+        [row] { return row->data(Qt::AccessibleTextRole).toString().endsWith(u"run active"); }));
     view.nodeOut.reset();
     run::StepView& before = view.steps[std::size_t(view.stepNumber) - 2];
     before.kind = procedure::StepKind::Gate;

@@ -27,7 +27,13 @@ namespace {
 
 using Shell = WindowFixture;
 
-constexpr int kCleanupLink = 3;
+/// Null if the sidebar has no such page.
+QListWidgetItem* sideLink(const QWidget& window, const QString& text)
+{
+    return window.findChild<QListWidget*>(u"pageList"_s)
+        ->findItems(text, Qt::MatchExactly)
+        .value(0);
+}
 
 QList<QTextImageFormat> picturesIn(const QTextDocument& document)
 {
@@ -45,16 +51,16 @@ QList<QTextImageFormat> picturesIn(const QTextDocument& document)
 TEST_F(Shell, PendingCleanupIsAPageThatFollowsTheRuns)
 {
     openUnpainted(fixtures::gatewayProd());
-    auto* links =
-        window->findChild<QWidget*>(u"clusterSide"_s)->findChild<QListWidget*>(u"workList"_s);
-    EXPECT_TRUE(links->isRowHidden(kCleanupLink)) << "there is none";
+    auto* links = find<QListWidget>("pageList");
+    const auto link = [this] { return sideLink(*window, u"Pending cleanup"_s); };
+    EXPECT_EQ(link(), nullptr) << "there is none";
     find<QAction>("cleanupAction")->trigger();
     const auto* page = find<QWidget>("cleanupPage");
     EXPECT_TRUE(page->findChild<EmptyState*>()->isVisible());
-    EXPECT_TRUE(links->item(kCleanupLink)->isSelected());
+    EXPECT_TRUE(link()->isSelected());
 
     runs.add(fixtures::runAtNodeTwo());
-    EXPECT_FALSE(page->findChild<EmptyState*>()->isVisible());
+    ASSERT_TRUE(test::waitUntil([page] { return !page->findChild<EmptyState*>()->isVisible(); }));
     auto* tasks = page->findChild<AttentionList*>();
     ASSERT_FALSE(tasks->items().empty());
     Q_EMIT tasks->actionChosen(tasks->items().front().id);
@@ -62,11 +68,9 @@ TEST_F(Shell, PendingCleanupIsAPageThatFollowsTheRuns)
     EXPECT_FALSE(page->isVisible());
     EXPECT_TRUE(links->selectedItems().isEmpty());
 
-    EXPECT_FALSE(links->isRowHidden(kCleanupLink));
-    Q_EMIT links->itemClicked(links->item(kCleanupLink));
+    ASSERT_NE(link(), nullptr);
+    links->setCurrentItem(link());
     EXPECT_TRUE(page->isVisible());
-    find<QAction>("runsAction")->trigger();
-    EXPECT_TRUE(window->upgradePane().isVisible());
 }
 
 TEST_F(Shell, PendingCleanupFollowsWhatTheHostsReport)
@@ -75,7 +79,7 @@ TEST_F(Shell, PendingCleanupFollowsWhatTheHostsReport)
     openUnpainted(clean);
     find<QAction>("cleanupAction")->trigger();
     const auto* tasks = find<QWidget>("cleanupPage")->findChild<AttentionList*>();
-    const QListWidgetItem* link = find<QListWidget>("workList")->item(kCleanupLink);
+    const QListWidgetItem* link = sideLink(*window, u"Pending cleanup"_s);
 
     service::ClusterStatus status = clean;
     auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
@@ -85,7 +89,8 @@ TEST_F(Shell, PendingCleanupFollowsWhatTheHostsReport)
     clusters->at(0).setStatus(status);
     ASSERT_TRUE(test::waitUntil([&] { return tasks->items().size() == 1; }));
     EXPECT_TRUE(tasks->items().front().text.endsWith(u"node-3: Former data is kept"));
-    EXPECT_TRUE(link->data(Qt::AccessibleTextRole).toString().endsWith(u"1 open"));
+    EXPECT_TRUE(test::waitUntil(
+        [link] { return link->data(Qt::AccessibleTextRole).toString().endsWith(u"1 open"); }));
     EXPECT_EQ(attention->needs().at(0).target, u"cleanup");
 
     for (const QString& second : {u"A copy"_s, u"Another copy"_s}) {
@@ -99,7 +104,8 @@ TEST_F(Shell, PendingCleanupFollowsWhatTheHostsReport)
 
     clusters->at(0).setStatus(clean);
     EXPECT_TRUE(test::waitUntil([&] { return tasks->items().empty(); }));
-    EXPECT_EQ(link->data(Qt::AccessibleTextRole).toString(), link->text());
+    EXPECT_TRUE(test::waitUntil(
+        [link] { return link->data(Qt::AccessibleTextRole).toString() == link->text(); }));
 }
 
 TEST_F(Shell, ThePagesForAllClustersHaveNoClusterAboveThem)
@@ -111,12 +117,13 @@ TEST_F(Shell, ThePagesForAllClustersHaveNoClusterAboveThem)
     context->exchanges = &exchanges;
     window = std::make_unique<MainWindow>(*context);
     window->show();
-    auto* links = find<QListWidget>("workList");
-    for (const auto& [row, name, guide] :
-         {std::tuple(0, "allCertificatesPane", "certificates"), {1, "meteringPane", "metering"}}) {
-        Q_EMIT links->itemActivated(links->item(row));
+    auto* links = find<QListWidget>("pageList");
+    for (const auto& [title, name, guide] :
+         {std::tuple(u"Certificates"_s, "allCertificatesPane", "certificates"),
+          {u"Metering"_s, "meteringPane", "metering"}}) {
+        Q_EMIT links->itemActivated(sideLink(*window, title));
         EXPECT_TRUE(find<Pane>(name)->isVisible()) << name;
-        EXPECT_EQ(links->selectedItems(), QList{links->item(row)});
+        EXPECT_EQ(links->selectedItems(), QList{sideLink(*window, title)});
         EXPECT_FALSE(find<QWidget>("paneTabs")->isVisible());
         EXPECT_TRUE(find<QAction>("filterAction")->isEnabled());
         EXPECT_EQ(window->guidePage(), QLatin1String(guide));
@@ -187,19 +194,13 @@ TEST_F(Shell, AStatusMessageDisappearsWithTimeOrWithItsCluster)
     EXPECT_TRUE(label->text().isEmpty());
 }
 
-TEST_F(Shell, TheSidebarSaysWhatItCounts)
-{
-    runs.add(fixtures::runPausedWrongVersion());
-    openUnpainted(fixtures::gatewayProd());
-    EXPECT_TRUE(find<QAbstractButton>("homeButton")->text().contains(u" issue"));
-}
-
 TEST_F(Shell, AClusterCanBeRenamed)
 {
     openUnpainted(fixtures::gatewayProd());
     dialogs.textAnswers = {u"east"_s};
     find<QAction>("renameAction")->trigger();
-    EXPECT_EQ(find<QListWidget>("clusterList")->item(0)->text(), u"east"_s);
+    EXPECT_TRUE(test::waitUntil(
+        [this] { return find<QListWidget>("clusterList")->item(1)->text() == u"east"; }));
     EXPECT_TRUE(test::waitUntil([this] { return window->windowTitle().startsWith(u"east"); }));
 }
 

@@ -68,11 +68,13 @@ RunPage::RunPage(const UiContext& context, QWidget* parent)
             refresh();
         }
     });
-    connect(&context.clusters, &service::ClusterRegistry::statusChanged, this, [this] {
-        if (const auto view = m_run ? m_context.runs.view(*m_run) : nullptr) {
-            refreshAttention(*view);
-        }
-    });
+    connect(&context.clusters, &service::ClusterRegistry::statusChanged, this,
+            [this](const ClusterId& id) {
+                const auto view = m_run && isVisible() ? m_context.runs.view(*m_run) : nullptr;
+                if (view && view->cluster.id == id) {
+                    refreshAttention(*view);
+                }
+            });
 }
 
 QWidget* RunPage::makeHead()
@@ -216,7 +218,8 @@ BarActions RunPage::actionsOf(const run::RunView& view, const service::StopAdvic
     using enum BarAction::Rank;
     using Way = service::StopAdvice::Way;
     BarActions actions = offeredActions(view, advice);
-    const bool isLatest = !isAnotherRunActive(m_context, view);
+    const bool isLatest = m_context.clusters.service(view.cluster.id) != nullptr
+                          && !isAnotherRunActive(m_context, view);
     const bool hasEnded = run::isEnded(view.phase);
     const bool isGivenUp =
         isLatest && (view.phase == run::RunPhase::Failed || view.phase == run::RunPhase::Cancelled);
