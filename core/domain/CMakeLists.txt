@@ -4,6 +4,7 @@ quorate_library(NAME domain
     Act.cpp
     Availability.cpp
     ClusterFile.cpp
+    ClusterJson.cpp
     ClusterSnapshot.cpp
     ClusterTraits.cpp
     Command.cpp

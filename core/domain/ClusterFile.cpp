@@ -90,6 +90,17 @@ Variables readGivenSettings(JsonReader& in)
     return given;
 }
 
+/// It becomes a part of paths and of keychain entries.
+ClusterId readClusterId(JsonReader& in)
+{
+    static const QRegularExpression form(QStringLiteral(R"(^([0-9a-f]{12}(-[0-9]{1,6})?)?\z)"));
+    const QString id = in.stringOr("id", {}).trimmed();
+    if (!id.contains(form)) {
+        in.reject("id", Text::tr("the id that an export has written"));
+    }
+    return ClusterId{id};
+}
+
 void readSystem(JsonReader& in, ClusterFile& file)
 {
     const bool hasDefinition = factsOf(file.platform).hasDefinitions;
@@ -216,6 +227,7 @@ Result<ClusterFile> ClusterFile::parse(const QByteArray& text, const QString& fo
     if (file.name.isEmpty()) {
         in.reject("name", Text::tr("a name"));
     }
+    file.id = readClusterId(in);
     file.platform = keywordIn(in, "platform");
     readSystem(in, file);
     if (!platformNames().contains(file.platform)) {

@@ -52,6 +52,8 @@ struct ClusterFile {
     Variables settings{}; ///< of its system definition, by id; only those that were given
     QString sshConfig{};  ///< replaces the user's; never taken from a file, since it runs commands
     QStringList excludedPackages{}; ///< patterns that no plan installs; see Exclusions.h
+    /// Only in an exported file: the id that a new cluster gets, if it is free.
+    ClusterId id{};
     bool operator==(const ClusterFile&) const = default;
 
     /// Validation error naming field and cure. `folder` resolves relative paths. Refuses fields

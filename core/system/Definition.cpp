@@ -188,13 +188,14 @@ QByteArray executedPart(const yaml::Node& node, const QString& path)
 
 } // namespace
 
-/// The fields that only people read, the procedures, which plans pin, and the tasks, which only
+/// The fields that only concern people, the procedures, which plans pin, and the tasks, which only
 /// name actions. Any other field is part of the digest.
 bool isWording(const QString& path)
 {
-    static const QStringList paths = detail::fields(
-        {"/title", "/former-sha256", "/settings/title", "/settings/label", "/ssh/hold/advice",
-         "/certificate/instructions", "/procedures", "/probe/title", "/recovery", "/tasks"});
+    static const QStringList paths =
+        detail::fields({"/title", "/former-sha256", "/settings/title", "/settings/label",
+                        "/settings/needs-review", "/ssh/hold/advice", "/certificate/instructions",
+                        "/procedures", "/probe/title", "/recovery", "/tasks"});
     static const QRegularExpression title(
         word("^/(actions|kinds|preflight|components)/[^/]+/(title|cure)$"));
     return paths.contains(path) || path.contains(title);

@@ -17,12 +17,13 @@ struct Setting {
     QString id{};
     Text title{};
     QString defaultValue{};
-    bool isSecret = false;   ///< kept in the keychain
-    QString env{};           ///< of a secret: every command gets it in this environment variable
-    bool isOptional = false; ///< of a secret: it is empty unless it was given
-    QString sendTo{};        ///< of a secret: requests to this HTTPS server may carry it
-    bool isHost = false;     ///< it must name a listed host
-    bool isRequired = false; ///< the operator must give it for the cluster
+    bool isSecret = false;    ///< kept in the keychain
+    QString env{};            ///< of a secret: every command gets it in this environment variable
+    bool isOptional = false;  ///< of a secret: it is empty unless it was given
+    QString sendTo{};         ///< of a secret: requests to this HTTPS server may carry it
+    bool isHost = false;      ///< it must name a listed host
+    bool isRequired = false;  ///< the operator must give it for the cluster
+    bool needsReview = false; ///< before it is taken from a cluster file
 };
 
 enum class Shell { Posix, Bare, None };

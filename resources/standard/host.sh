@@ -11,6 +11,13 @@ read_host_addresses() {
   read_once q_observed read_observed ip -o address && each_line "$q_observed" note_host_address
 }
 
+# Prints what other hosts may call this one, and the ID of its boot, which tells it from hosts with the same addresses.
+host_names() {
+  read_host_addresses 2>/dev/null || q_outer_addresses=$(hostname -I 2>/dev/null) || true
+  print_line "$(uname -n) $(timeout 2 hostname -f 2>/dev/null) $q_outer_addresses"
+  cat /proc/sys/kernel/random/boot_id 2>/dev/null || true
+}
+
 note_host_address() {
   q_address=${1#* * } # without the number and the name of the interface
   q_address=${q_address#*inet* }

@@ -2,7 +2,7 @@
 # What "service: UNIT" adds to a system definition.
 settings:
   - {id: unit, label: Service, title: Name of the systemd service, default: ""}
-  - {id: program, label: Program, title: Path of the program, default: ""}
+  - {id: program, label: Program, title: Path of the program, default: "", needs-review: true}
   - {id: installed-by, label: Installed by, title: "How the program was installed (deb, rpm, tarball, pip or container)", default: ""}
   - {id: packages, label: Packages, title: Names of the packages that contain the program, default: ""}
 

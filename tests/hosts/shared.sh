@@ -25,8 +25,28 @@ start_shared() {
   { read -r first && read -r second; } < <(followers)
 }
 
+# Ansible's inventory leads to the three clusters, and a colleague gets them from an export.
+expect_clusters_of_inventory() {
+  local home=$folder/first config=$folder/lab/ssh_config
+  printf '%s\n' '[orders]' 'host-[1:3]' '[staging:children]' orders '[again]' 'second ansible_host=host-2' >inventory.ini
+  ANSIBLE_HOME=$folder/ansible LC_ALL=C.UTF-8 ansible-inventory -i inventory.ini --list </dev/null 2>&1 | cat >inventory.json
+  ctl discover --inventory inventory.json --ssh-config "$config" -o proposed
+  expect_equal "the proposals" "$(jq -r '[.name, .environment, .nodes[].id] | join(" ")' proposed/*.json)" \
+    "$(printf 'orders-%s staging host-1 host-2 host-3\n' etcd keepalived patroni)"
+  ctl connect proposed --ssh-config "$config"
+  ctl clusters export -o exported
+  home=$folder/colleague
+  ctl connect exported --ssh-config "$config"
+  ctl clusters export -o returned
+  diff -r exported returned || fail "the colleague's export differs"
+  await "the colleague's Patroni to be operational" is_operational orders-patroni
+  ctl discover --inventory inventory.json --ssh-config "$config"
+  expect_equal "the clusters that are marked" "$(grep -c 'Already connected' "$output")" 3
+}
+
 case_reboot() {
   start_shared
+  expect_clusters_of_inventory
   on_each "$hosts" 'echo 0123456789abcdef0123456789abcdef >/etc/machine-id' # clones
   add_cluster keepalived
   ctl preflight || true

@@ -46,12 +46,13 @@ constexpr Layer kLayers[] = {
     {"ui/context", 10},
     {"ui/connect", 11},
     {"ui/cluster", 11},
-    {"ui/shell", 13},
-    {"app/sandbox", 14},
-    {"app/helper", 14},
-    {"app/quoratectl", 14},
-    {"app/quorate", 14},
-    {"app/screenshots", 14},
+    {"ui/runs", 13},
+    {"ui/shell", 14},
+    {"app/sandbox", 15},
+    {"app/helper", 15},
+    {"app/quoratectl", 15},
+    {"app/quorate", 15},
+    {"app/screenshots", 15},
 };
 
 /// The subfolders of one folder may include those of the same or a lower rank. The files directly
@@ -63,6 +64,7 @@ constexpr Layer kParts[] = {
     {"core/procedure/load/", 1},
     {"core/procedure/plan/", 2},
     {"core/service/cluster/", 0},
+    {"core/service/estate/", 1},
     {"core/service/team/", 1},
     {"core/service/shared/", 2},
     {"core/service/change/", 3},

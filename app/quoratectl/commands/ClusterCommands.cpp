@@ -3,6 +3,8 @@
 #include "app/quoratectl/commands/HostText.h"
 #include "app/quoratectl/commands/SystemCommands.h"
 #include "app/quoratectl/commands/VoterCommands.h"
+#include "app/quoratectl/commands/estate/AllClusters.h"
+#include "app/quoratectl/commands/estate/ShareCommands.h"
 
 #include <QJsonArray>
 
@@ -111,12 +113,10 @@ void setReadOnly(Session& session)
 /// Returns nullopt for an empty word, and the Validation error "usage" for an unknown one.
 Result<std::optional<Environment>> environmentIn(const QString& word)
 {
-    const auto environment = environmentFrom(word);
-    if (word.isEmpty() || (environment && *environment != Environment::Untagged)) {
-        return environment;
+    if (word.isEmpty()) {
+        return std::nullopt;
     }
-    return fail(usage(Text::tr("\"%1\" is not an environment").arg(word),
-                      Text::tr("Use production, staging, test or practice")));
+    return environmentNamed(word);
 }
 
 /// Explains that an untagged cluster counts as production. Empty for other clusters.
@@ -234,6 +234,10 @@ void sayConnected(Session& session, const ClusterIdentity& identity)
 
 void connectCluster(Session& session)
 {
+    if (namesFolder(session)) {
+        connectFolder(session);
+        return;
+    }
     const auto wanted = environmentIn(session.arguments().value("--environment"));
     if (!wanted) {
         session.endWith(wanted.error());
@@ -260,15 +264,21 @@ Commands clusterCommands()
 {
     return {
         {"clusters", "", Text::tr("List the connected clusters"), {}, inSession(listClusters)},
+        {"clusters export",
+         "",
+         Text::tr("Write the clusters to a folder, without secrets, for colleagues to connect"),
+         {kFolderOption},
+         inSession(exportClusters)},
         {"clusters remove",
          "CLUSTER",
          Text::tr("Remove a cluster from Quorate, with its trusted certificates and password"),
          {},
          inSession(removeCluster)},
         {"connect",
-         "[FILE|ADDRESS|HOST...]",
+         "[FILE|DIR|ADDRESS|HOST...]",
          Text::tr("Connect to a cluster and save it. Give --system and the hosts, as "
-                  "[KIND=][USER@]HOST[:PORT], or a cluster file or a practice node's address"),
+                  "[KIND=][USER@]HOST[:PORT], or a cluster file, a folder of them, or a practice "
+                  "node's address"),
          {{"--environment", "NAME",
            Text::tr("the environment: production, staging, test or practice")},
           {"--voters", "NODE,...",

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/commands/HostCommands.h"
+
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/commands/HostText.h"
 #include "app/quoratectl/commands/SystemCommands.h"
+#include "app/quoratectl/commands/estate/ShareCommands.h"
 #include "core/base/ShellQuote.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/service/cluster/HostSurvey.h"
@@ -11,28 +14,6 @@
 
 namespace quorate::ctl {
 namespace {
-
-/// A command line to copy: `words`, the options that it shares with this one, and `hosts`.
-QString commandToCopy(const Arguments& arguments, QStringList words, const QStringList& hosts)
-{
-    static const QRegularExpression special(QStringLiteral(R"([^\w@:./=-])"));
-    words.prepend(QStringLiteral("quoratectl"));
-    for (const char* option : {"--home", "--ssh-config"}) {
-        if (arguments.has(option)) {
-            words << QLatin1String(option) << arguments.value(option);
-        }
-    }
-    words << hosts;
-    for (QString& word : words) {
-        word = word.contains(special) ? QString::fromUtf8(shellQuote(word)) : word;
-    }
-    return QLatin1String("  ") + words.join(u' ');
-}
-
-QStringList connectWords(const QString& system)
-{
-    return {QStringLiteral("connect"), QStringLiteral("--system"), system};
-}
 
 void printRunningServices(const Arguments& arguments, const service::HostSurvey& survey)
 {
@@ -132,6 +113,14 @@ QJsonObject surveyJson(const service::HostSurvey& survey)
 void discoverHost(Session& session)
 {
     const Arguments& arguments = session.arguments();
+    if (arguments.has("--inventory")) {
+        discoverInventory(session);
+        return;
+    }
+    if (arguments.positionals().isEmpty() || arguments.has("-o")) {
+        session.endWith(usage(Text::tr("discover needs HOST, or --inventory FILE [-o DIR]")));
+        return;
+    }
     const service::HostList list{.hosts = {arguments.positional(0)},
                                  .sshConfig = arguments.value("--ssh-config"),
                                  .sshUser = arguments.value("--user")};
@@ -270,13 +259,39 @@ void editHosts(Session& session)
 
 } // namespace
 
+QString commandToCopy(const Arguments& arguments, QStringList words, const QStringList& hosts)
+{
+    static const QRegularExpression special(QStringLiteral(R"([^\w@:./=-])"));
+    words.prepend(QStringLiteral("quoratectl"));
+    for (const char* option : {"--home", "--ssh-config"}) {
+        if (arguments.has(option)) {
+            words << QLatin1String(option) << arguments.value(option);
+        }
+    }
+    words << hosts;
+    for (QString& word : words) {
+        word = word.contains(special) ? QString::fromUtf8(shellQuote(word)) : word;
+    }
+    return QLatin1String("  ") + words.join(u' ');
+}
+
+QStringList connectWords(const QString& system)
+{
+    return {QStringLiteral("connect"), QStringLiteral("--system"), system};
+}
+
 Commands hostCommands()
 {
     return {
         {"discover",
-         "HOST",
-         Text::tr("Find out which systems an SSH host runs, and their other members"),
-         {kSshConfigOption},
+         "[HOST]",
+         Text::tr("Find out which systems an SSH host runs and their other members, or find the "
+                  "clusters of an Ansible inventory"),
+         {{"--inventory", "FILE",
+           Text::tr("ask the hosts in this output of ansible-inventory --list; \"-\" is standard "
+                    "input")},
+          kFolderOption,
+          kSshConfigOption},
          inSession(discoverHost)},
         {"cluster settings",
          "",

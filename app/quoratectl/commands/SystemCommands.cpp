@@ -149,12 +149,20 @@ void sayIfUntested(Session& session, const service::ClusterService& cluster)
     }
 }
 
+bool hasHostOptions(const Arguments& arguments)
+{
+    return std::ranges::any_of(std::array{"--ssh-config", "--setting", "--name", "--ca"},
+                               [&](const char* option) { return arguments.has(option); });
+}
+
 bool namesHosts(const Arguments& arguments)
 {
-    return arguments.positionals().size() > 1
-           || std::ranges::any_of(
-               std::array{"--system", "--ssh-config", "--setting", "--name", "--ca"},
-               [&](const char* option) { return arguments.has(option); });
+    if (arguments.positionals().size() > 1 || arguments.has("--system")) {
+        return true;
+    }
+    // These options also complete a cluster file of hosts.
+    const auto file = ClusterFile::read(arguments.positional(0));
+    return hasHostOptions(arguments) && !(file && factsOf(file->platform).hasDefinitions);
 }
 
 Result<ClusterFile> clusterOfArguments(Session& session)

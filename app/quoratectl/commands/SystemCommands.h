@@ -22,6 +22,7 @@ requestForHosts(Session& session, const systems::Definition& definition, const C
 /// Prints what to know before relying on a system that was tested only against stand-ins.
 void sayIfUntested(Session& session, const service::ClusterService& cluster);
 
+[[nodiscard]] bool hasHostOptions(const Arguments& arguments);
 /// Whether the arguments of `connect` are meant as hosts over SSH.
 [[nodiscard]] bool namesHosts(const Arguments& arguments);
 [[nodiscard]] Result<ClusterFile> clusterOfArguments(Session& session);

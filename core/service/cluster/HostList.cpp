@@ -207,6 +207,16 @@ Result<QByteArray> authoritiesIn(const QString& path)
     return text.map([&pem](const QByteArray&) { return pem; });
 }
 
+Result<QString> sshConfigPath(const QString& path)
+{
+    if (path.isEmpty() || QFileInfo(path).isFile()) {
+        return path.isEmpty() ? path : QFileInfo(path).absoluteFilePath();
+    }
+    return fail(ErrorKind::Validation, QStringLiteral("ssh-config"),
+                Text::tr("The SSH configuration %1 does not exist").arg(path),
+                Text::tr("Check the path"));
+}
+
 Result<ClusterFile> clusterOfHosts(const systems::Definition& definition, const HostList& list)
 {
     const auto settings = withListedHosts(definition, list).and_then([&](const Variables& given) {
@@ -217,10 +227,9 @@ Result<ClusterFile> clusterOfHosts(const systems::Definition& definition, const 
     if (!nodes) {
         return fail(nodes.error());
     }
-    if (!list.sshConfig.isEmpty() && !QFileInfo(list.sshConfig).isFile()) {
-        return fail(ErrorKind::Validation, QStringLiteral("ssh-config"),
-                    Text::tr("The SSH configuration %1 does not exist").arg(list.sshConfig),
-                    Text::tr("Check the path"));
+    const auto sshConfig = sshConfigPath(list.sshConfig);
+    if (!sshConfig) {
+        return fail(sshConfig.error());
     }
     const auto authorities =
         checkSecrets(definition, list).and_then([&list] { return authoritiesIn(list.caFile); });
@@ -234,16 +243,14 @@ Result<ClusterFile> clusterOfHosts(const systems::Definition& definition, const 
     const QString platform = *std::ranges::find_if(
         platformNames(), [](const QString& each) { return factsOf(each).usesSsh; });
     // Through the parser, because the store will read it back with the same checks.
-    const QJsonObject file{
-        {QStringLiteral("format"), QStringLiteral("quorate-cluster/1")},
-        {QStringLiteral("name"), name},
-        {QStringLiteral("system"), definition.id},
-        {QStringLiteral("platform"), platform},
-        {QStringLiteral("nodes"), *nodes},
-        {QStringLiteral("settings"), *settings},
-        {QStringLiteral("ca"), QString::fromLatin1(*authorities)},
-        {QStringLiteral("sshConfig"),
-         list.sshConfig.isEmpty() ? QString() : QFileInfo(list.sshConfig).absoluteFilePath()}};
+    const QJsonObject file{{QStringLiteral("format"), QStringLiteral("quorate-cluster/1")},
+                           {QStringLiteral("name"), name},
+                           {QStringLiteral("system"), definition.id},
+                           {QStringLiteral("platform"), platform},
+                           {QStringLiteral("nodes"), *nodes},
+                           {QStringLiteral("settings"), *settings},
+                           {QStringLiteral("ca"), QString::fromLatin1(*authorities)},
+                           {QStringLiteral("sshConfig"), *sshConfig}};
     return ClusterFile::parse(QJsonDocument(file).toJson(), QDir::rootPath());
 }
 

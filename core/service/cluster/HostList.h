@@ -27,6 +27,9 @@ struct HostList {
 /// The certificates in the file, and nothing else of it. Empty without a file.
 [[nodiscard]] Result<QByteArray> authoritiesIn(const QString& path);
 
+/// The absolute path of an SSH configuration, which must exist. Empty stays empty.
+[[nodiscard]] Result<QString> sshConfigPath(const QString& path);
+
 /// The hosts of the list, without `hostSettings`.
 [[nodiscard]] Result<std::vector<ClusterFileNode>>
 nodesOfHosts(const systems::Definition& definition, const HostList& list);

@@ -4,6 +4,7 @@
 #include "core/base/Async.h"
 #include "core/platform/feature/Discovery.h"
 #include "core/service/cluster/SshAliases.h"
+#include "core/system/Library.h"
 
 #include <QHostAddress>
 #include <QJsonArray>
@@ -14,7 +15,12 @@ namespace {
 
 constexpr qsizetype kProposedMembersMax = ClusterFile::kNodesMax - 1;
 
-using Sighting = std::optional<HostReport>; ///< nullopt: the system does not run there
+constexpr QLatin1String kOwnNamesAnswer("q-own-names");
+
+struct Sighting {
+    std::optional<HostReport> report{}; ///< nullopt: the system does not run there
+    QStringList ownNames{};
+};
 
 /// The bare name or address. Empty if there is none, or if it would lead to this computer or its
 /// link.
@@ -74,6 +80,11 @@ systems::DefinitionPtr forSurvey(systems::Definition definition)
     definition.hold.reset();
     // It stands in for a service that is down, and a survey finds only those that run.
     definition.discover.answers.erase(QStringLiteral("secured"));
+    if (definition.shell == systems::Shell::Posix) {
+        static const QString script =
+            systems::Library::standard().linked(QStringLiteral("host_names"));
+        definition.discover.answers[kOwnNamesAnswer] = Instruction{script};
+    }
     return std::make_shared<const systems::Definition>(std::move(definition));
 }
 
@@ -85,14 +96,22 @@ Async<Sighting> lookForSystem(const systems::DefinitionPtr& definition,
     const auto ask = [host](platform::Discovery& discovery) { return discovery.discover(host); };
     deliver(platform::askOffered<platform::Discovery>(*platform, ask), owner,
             [=](const Result<platform::Discovered>& seen) {
-                if (!seen || !seen->isRunning || !isFullMember(*definition, seen->findings)) {
-                    out.resolve(seen.map([](const platform::Discovered&) { return Sighting(); }));
+                if (!seen) {
+                    out.resolve(fail(seen.error()));
+                    return;
+                }
+                const QString said = seen->answers.value(kOwnNamesAnswer)[u"text"].toString();
+                const QStringList names =
+                    said.simplified().toLower().split(u' ', Qt::SkipEmptyParts);
+                if (!seen->isRunning || !isFullMember(*definition, seen->findings)) {
+                    out.resolve(Sighting{.ownNames = names});
                     return;
                 }
                 deliver(pollHost(platform, host, owner), owner,
-                        [out](const Result<HostReport>& report) {
-                            out.resolve(
-                                report.map([](const HostReport& of) { return Sighting(of); }));
+                        [out, names](const Result<HostReport>& report) {
+                            out.resolve(report.map([&names](const HostReport& of) {
+                                return Sighting{of, names};
+                            }));
                         });
             });
     return out.future();
@@ -107,8 +126,13 @@ Result<HostSurvey> withSightings(HostSurvey survey,
         const Result<Sighting>& sighting = sightings[index];
         if (!sighting) {
             survey.unchecked[sought[index]->id] = sighting.error();
-        } else if (*sighting) {
-            survey.found.push_back({sought[index], **sighting});
+            continue;
+        }
+        if (survey.ownNames.isEmpty()) {
+            survey.ownNames = sighting->ownNames;
+        }
+        if (sighting->report) {
+            survey.found.push_back({sought[index], *sighting->report});
             proposeMembers(survey.found.back(), survey.host, aliases);
         } else {
             survey.absent.append(sought[index]->id);

@@ -19,6 +19,8 @@ struct HostSurvey {
     std::vector<FoundSystem> found{};
     QStringList absent{};                 ///< ids of the systems that do not run there
     std::map<QString, Error> unchecked{}; ///< by the system's id
+    /// What the host calls itself: its names and addresses, in lower case, and the id of its boot.
+    QStringList ownNames{};
     /// They keep the login open for connecting.
     std::vector<std::shared_ptr<platform::Platform>> platforms{};
     RunningServices services{};           ///< only from discoverHost, if no system was found

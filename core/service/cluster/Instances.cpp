@@ -125,7 +125,11 @@ Result<Connection> connectionOf(store::Store& store, const std::vector<ClusterPr
 {
     std::vector<const ClusterProfile*> onHosts;
     for (const ClusterProfile& each : known) {
-        if (each.file.platform == file.platform && clusterIdOf(each.file) == clusterIdOf(file)) {
+        // An export leaves nothing out, so without a unit it is not an instance that has one.
+        const bool isOther = !file.id.isEmpty() && file.id != each.id && givenUnit(file).isEmpty()
+                             && !givenUnit(each.file).isEmpty();
+        if (each.file.platform == file.platform && clusterIdOf(each.file) == clusterIdOf(file)
+            && !isOther) {
             onHosts.push_back(&each);
         }
     }

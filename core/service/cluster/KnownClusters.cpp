@@ -105,6 +105,12 @@ const ClusterProfile* meantBy(const std::vector<ClusterProfile>& known, const Cl
 
 ClusterId freeId(const std::vector<ClusterProfile>& known, const ClusterProfile& found)
 {
+    // Other clusters are recognised by the id that their addresses give.
+    const ClusterId& wanted = found.file.id;
+    if (!wanted.isEmpty() && factsOf(found.file.platform).hasEditableHosts
+        && std::ranges::find(known, wanted, &ClusterProfile::id) == known.end()) {
+        return wanted;
+    }
     const ClusterId usual = clusterIdOf(found.file);
     ClusterId id = usual;
     for (int number = 2; std::ranges::find(known, id, &ClusterProfile::id) != known.end();

@@ -24,7 +24,7 @@ namespace quorate::service {
 [[nodiscard]] const store::ClusterProfile* meantBy(const std::vector<store::ClusterProfile>& known,
                                                    const store::ClusterProfile& found);
 
-/// An id for a new cluster: clusterIdOf, unless another cluster has it.
+/// An id for a new cluster: its file's or else clusterIdOf, unless another cluster has it.
 [[nodiscard]] ClusterId freeId(const std::vector<store::ClusterProfile>& known,
                                const store::ClusterProfile& found);
 

@@ -29,7 +29,8 @@ Setting readSetting(const Reading& file, yaml::MapReader& in, bool hasHttps)
                     .isSecret = in.flagOr(word("secret"), false),
                     .isHost = in.flagOr(word("names-host"), false),
                     .isRequired =
-                        in.flagOr(word("required"), false) && !in.flagOr(word("secret"), false)};
+                        in.flagOr(word("required"), false) && !in.flagOr(word("secret"), false),
+                    .needsReview = in.flagOr(word("needs-review"), false)};
     if (setting.isSecret && !file.isFormat2() && (in.has(word("default")) || !hasHttps)) {
         in.reject(word("secret"),
                   Text::tr("requires the field \"https\", and cannot have a default"));
@@ -96,10 +97,11 @@ void readSettings(const Reading& file, yaml::MapReader& in)
         taken += fields({"user", "password", "token", "certificate", "key"});
     }
     for (const yaml::Node& item : in.sequenceOrEmpty(word("settings")).items) {
-        yaml::MapReader one(
-            file.report, item, QStringLiteral("settings[%1]").arg(file.out.settings.size()),
-            file.known({"id", "title", "default", "secret"},
-                       {"env", "optional", "send-to", "names-host", "required", "label"}));
+        yaml::MapReader one(file.report, item,
+                            QStringLiteral("settings[%1]").arg(file.out.settings.size()),
+                            file.known({"id", "title", "default", "secret"},
+                                       {"env", "optional", "send-to", "names-host", "required",
+                                        "label", "needs-review"}));
         const QString id = one.idText(word("id"));
         if (taken.contains(id) || id.startsWith(QLatin1String("q-"))) {
             one.reject(word("id"), Text::tr("\"%1\" is reserved or already in use").arg(id));

@@ -15,7 +15,7 @@ settings:
   - {id: ca-file, label: CA certificate, title: Path of the CA certificate on the nodes (for TLS), default: ""}
   - {id: cert-file, label: Client certificate, title: Path of the client certificate on the nodes (for TLS), default: ""}
   - {id: key-file, label: Client key, title: Path of the client certificate's key on the nodes (for TLS), default: ""}
-  - {id: etcdctl, title: Path of etcdctl on the nodes, default: ""}
+  - {id: etcdctl, title: Path of etcdctl on the nodes, default: "", needs-review: true}
   - {id: etcd-user, label: etcd user, title: etcd user with the root role (for user authentication), default: root}
   - {id: etcd-password, label: etcd password, title: Password of the etcd user, secret: true, optional: true}
 

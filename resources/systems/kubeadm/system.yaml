@@ -14,8 +14,8 @@ settings:
   - {id: unmanaged-too, title: Drain pods that nothing recreates too (true or false), default: "false"}
   - {id: drain-seconds, title: Timeout of a drain in seconds, default: "540"}
   - {id: lifted-budgets, title: Disruption budgets that their owners lift during a drain (patterns for NAMESPACE/NAME), default: "*/instance-manager-* */rook-ceph-osd*"}
-  - {id: patches, title: Folder with kubeadm's patches, default: ""}
-  - {id: ignore-preflight-errors, title: Checks of kubeadm to ignore, default: ""}
+  - {id: patches, title: Folder with kubeadm's patches, default: "", needs-review: true}
+  - {id: ignore-preflight-errors, title: Checks of kubeadm to ignore, default: "", needs-review: true}
   - {id: skip-phases, title: Phases of kubeadm's upgrade to skip, default: ""}
   - {id: etcd-upgrade, title: Let kubeadm upgrade etcd (true or false), default: "true"}
   - {id: certificate-renewal, title: Let an upgrade renew the certificates (true or false), default: "true"}

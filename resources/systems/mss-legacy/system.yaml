@@ -11,7 +11,7 @@ ssh:
 settings:
   - {id: master, label: Master, title: "The master, named as in the list of hosts", names-host: true}
   - {id: port, title: HTTPS port, default: "443"}
-  - {id: scheme, label: Protocol, title: "https, or http for servers without TLS (also set the port)", default: https}
+  - {id: scheme, label: Protocol, title: "https, or http for servers without TLS (also set the port)", default: https, needs-review: true}
   - {id: context, title: Servlet context, default: mss}
 
 https:

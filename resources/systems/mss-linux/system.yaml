@@ -9,7 +9,7 @@ ssh:
   sudo: true
 
 settings:
-  - {id: kubeconfig, label: Kubeconfig file, title: "Absolute path of the cluster's kubeconfig on your computer (optional, for the Services pane)", default: ""}
+  - {id: kubeconfig, label: Kubeconfig file, title: "Absolute path of the cluster's kubeconfig on your computer (optional, for the Services pane)", default: "", needs-review: true}
   - {id: version-file, label: Version file, title: A file on the nodes whose rpm package has the product's version, default: /opt/opentext/csp/uninstall-mss.sh}
 
 observe: kubernetes

@@ -10,7 +10,7 @@ ssh:
   on-demand: true # an appliance runs no SSH server until an administrator starts it
 
 settings:
-  - {id: kubeconfig, label: Kubeconfig file, title: Absolute path of the cluster's kubeconfig on your computer}
+  - {id: kubeconfig, label: Kubeconfig file, title: Absolute path of the cluster's kubeconfig on your computer, needs-review: true}
 
 https:
   port: "443"

@@ -23,13 +23,13 @@ settings:
   - {id: ca-file, label: CA certificate, title: Path of the REST API's CA certificate on the nodes (for TLS), default: ""}
   - {id: cert-file, label: Client certificate, title: Path of a client certificate for the REST API on the nodes (for TLS), default: ""}
   - {id: key-file, label: Client key, title: Path of that certificate's key on the nodes (for TLS), default: ""}
-  - {id: insecure, label: Skip verification, title: Skip the verification of the REST API's certificate (true or false), default: "false"}
+  - {id: insecure, label: Skip verification, title: Skip the verification of the REST API's certificate (true or false), default: "false", needs-review: true}
   - {id: config-file, label: Configuration file, title: Path of Patroni's configuration on the nodes, default: /etc/patroni/config.yml}
   - {id: member-name, label: Member name, title: The node's name in Patroni, default: ""}
   - {id: max-lag, label: Largest lag, title: Largest lag of a replica that counts as in sync, default: 1MB}
-  - {id: bin-dir, label: Program folder, title: Folder of PostgreSQL's programs on the nodes, default: ""}
+  - {id: bin-dir, label: Program folder, title: Folder of PostgreSQL's programs on the nodes, default: "", needs-review: true}
   - {id: pooler, label: Connection pooler, title: Address and port of the connection pooler on each node (or none), default: ""}
-  - {id: last-backup-command, label: Last backup, title: Command that prints when the last backup ended (not needed for pgBackRest), default: ""}
+  - {id: last-backup-command, label: Last backup, title: Command that prints when the last backup ended (not needed for pgBackRest), default: "", needs-review: true}
   - {id: held-packages, label: Protected packages, title: Other packages that another cluster on these hosts must not update, default: ""}
   - {id: dcs, label: Configuration store, title: Where Patroni keeps its state (only etcd is monitored), default: etcd}
   - {id: etcd-endpoint, label: etcd URL, title: Client URL of the local etcd member or URLs of remote ones, default: "http://127.0.0.1:2379"}

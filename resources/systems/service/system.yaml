@@ -11,7 +11,7 @@ components:
 
 settings:
   - {id: unit, required: true}
-  - {id: health, label: Health command, title: Command that succeeds only while the node is healthy, required: true}
+  - {id: health, label: Health command, title: Command that succeeds only while the node is healthy, required: true, needs-review: true}
   - {id: min-up, label: Must stay up, title: Number of nodes that must stay up, required: true}
   # Some listen on a port only while they lead, as ZooKeeper does.
   - {id: compare-own-ports, label: Compare ports, title: Whether the service must reopen all its ports (true or false), default: "false"}

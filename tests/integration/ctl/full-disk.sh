@@ -77,6 +77,18 @@ attempt() { # command and option, kibibytes that are free
   umount disk
 }
 
+# An export that finds no room keeps the earlier one.
+mount -t tmpfs -o size=1m none disk
+ctl clusters export -o disk >/dev/null
+earlier=$(<disk/demo-a.json)
+fallocate -l "$(($(df -k --output=avail disk | tail -n 1)))KiB" disk/fill
+ctl cluster rename renamed >/dev/null
+! ctl clusters export -o disk >said 2>&1 || fail "clusters export reports success on a full disk"
+grep -q 'No space left' said || fail "clusters export: $(<said)"
+[[ $(<disk/demo-a.json) == "$earlier" && ! -e disk/renamed.json ]] || fail "clusters export has lost the earlier file"
+ctl cluster rename demo@a >/dev/null
+umount disk
+
 # The reference is generated from the commands, so a new option is tried too.
 while read -r writer; do
   attempt "$writer" 1000

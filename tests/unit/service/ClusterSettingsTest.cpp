@@ -2,8 +2,11 @@
 // What an operator chooses of a cluster when connecting it stays chosen: the lease's namespace,
 // etcd's certificate.
 #include "core/service/cluster/SecretSettings.h"
+#include "core/service/cluster/Systems.h"
 #include "core/service/connection/ClusterRegistryImpl.h"
 #include "core/service/connection/ClusterServiceImpl.h"
+#include "core/service/estate/ClusterExport.h"
+#include "core/service/estate/ClusterImport.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 #include "tests/unit/service/LeaseWorld.h"
@@ -112,6 +115,23 @@ TEST_F(ClusterSettings, APromptThatNobodyAnswersIsNotShownAsConnected)
         [this] { return cluster().status()->connection == ConnectionState::NeedsPassword; });
     EXPECT_EQ(cluster().status()->connectionError.value_or(Error{}).code, text("sign-in-waits"));
     EXPECT_EQ(cluster().status()->unseenSince, world.now);
+}
+
+TEST_F(ClusterSettings, AnOverloadedComputerSaysSoAndBlamesNoSignIn)
+{
+    world.now = clock->now();
+    ASSERT_TRUE(connect(request()));
+    ASSERT_TRUE(test::waitFor(cluster().refresh()));
+    world.isPrompting = true; // a sign-in that does not get on
+    static_cast<void>(cluster().refresh());
+    clock->advance(Seconds(61));
+    clock->noteOverload();
+    test::waitUntil([this] { return cluster().status()->connectionError.has_value(); });
+    const StatusPtr status = cluster().status();
+    EXPECT_EQ(status->connectionError, overloadError());
+    EXPECT_EQ(status->connection, ConnectionState::Disconnected);
+    EXPECT_EQ(status->assessment.state, quorum::ClusterState::Unknown);
+    EXPECT_EQ(status->assessment.sentence.head, overloadError().message);
 }
 
 TEST_F(ClusterSettings, AMonitorSignsInOnceTheKeychainIsUnlocked)
@@ -539,6 +559,36 @@ TEST_F(ClusterSettings, WhatItSignsInWithIsForTheSameUserAndPlatformOnly)
     restart();
     other.file.platform = platform;
     EXPECT_EQ(connect(other).value().need, ConnectOutcome::Need::Password) << "it is not open";
+}
+
+TEST_F(ClusterSettings, AnExportSetsUpAKubernetesClusterOnceItsKubeconfigIsGiven)
+{
+    const test::TempDir folder;
+    store::ClusterProfile shared{.id = ClusterId{u"0123456789ab"_s}, .file = request().file};
+    shared.file.id = shared.id;
+    shared.file.name = u"checkout"_s;
+    shared.file.environment = Environment::Staging;
+    shared.leaseNamespace = u"ops"_s;
+    store::ClusterProfile practice{.file = {.name = u"practice"_s, .practice = PracticeSettings()}};
+    const auto exported = exportClusters({shared, practice}, nullptr, folder.path());
+    ASSERT_TRUE(exported);
+    EXPECT_EQ(exported->clusters.at(1).state, ExportedCluster::State::Skipped);
+    const auto entries = readClusterFolder(folder.path()).value();
+    ASSERT_EQ(entries.size(), 1U);
+    const auto import = [&] {
+        return test::waitFor(
+                   importClusters(*registry, Systems(*context), entries, {}, registry.get()).at(0))
+            .value();
+    };
+    EXPECT_EQ(import().error.value_or(Error()).code, u"needs-access-data");
+
+    ASSERT_TRUE(test::waitFor(registry->connectCluster(request())));
+    EXPECT_EQ(import().state, ImportedCluster::State::Updated);
+    const store::ClusterProfile stored = profilesOf(*registry).at(0);
+    EXPECT_EQ(stored.file.name, u"checkout");
+    EXPECT_EQ(stored.file.environment, Environment::Staging);
+    EXPECT_EQ(stored.leaseNamespace, u"ops");
+    EXPECT_EQ(import().state, ImportedCluster::State::Unchanged);
 }
 
 } // namespace
