@@ -4,6 +4,7 @@
 #include "core/base/NewFile.h"
 #include "core/base/PlainFile.h"
 #include "core/system/Folders.h"
+#include "ui/connect/ClustersDialog.h"
 #include "ui/connect/CommandsPage.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/connect/HostsPage.h"
@@ -105,6 +106,41 @@ QWidget* changedDefinition(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return edited ? dialog : nullptr;
 }
 
+service::ProposedCluster proposedCluster(const QString& name, const QString& system,
+                                         Environment environment)
+{
+    service::ProposedCluster cluster{.file = {.name = name, .environment = environment},
+                                     .system = system};
+    for (const int number : {1, 2, 3}) {
+        cluster.file.nodes.push_back({.name = QStringLiteral("%1-%2").arg(name).arg(number)});
+    }
+    return cluster;
+}
+
+QWidget* inventoryDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    if (dialogWithSystems(stage, theme) == nullptr) {
+        return nullptr;
+    }
+    using State = service::HostRemark::State;
+    service::Proposal proposal{
+        .clusters = {proposedCluster(u"billing"_s, u"Galera"_s, Environment::Staging),
+                     proposedCluster(u"edge"_s, u"keepalived"_s, Environment::Untagged),
+                     proposedCluster(u"kv"_s, u"etcd"_s, Environment::Production),
+                     proposedCluster(u"orders"_s, u"Patroni"_s, Environment::Production)},
+        .hosts = {{u"mail"_s, State::NothingKnown, Text::tr("Runs no system that Quorate knows.")}},
+        .hostCount = 12};
+    proposal.clusters[2].known = store::ClusterProfile{.file = proposal.clusters[2].file};
+    proposal.clusters[3].notes = {
+        Text::tr("These members were not found in the inventory, and were not contacted: %1.")
+            .arg(u"orders-3"_s)};
+    auto* dialog = new ui::ClustersDialog(stage->context, stage->window.get());
+    dialog->setAttribute(Qt::WA_DontShowOnScreen);
+    dialog->showProposal(proposal);
+    dialog->show();
+    return dialog;
+}
+
 } // namespace
 
 std::vector<Scene> connectScenes()
@@ -113,6 +149,7 @@ std::vector<Scene> connectScenes()
              [](auto& stage, auto& theme) { return serviceDialog(stage, theme, 3); }},
             {QStringLiteral("connect-service-fails"),
              [](auto& stage, auto& theme) { return serviceDialog(stage, theme, 2); }},
+            {QStringLiteral("connect-inventory"), inventoryDialog},
             {QStringLiteral("connect-required"), missingSetting},
             {QStringLiteral("connect-review"), changedDefinition}};
 }

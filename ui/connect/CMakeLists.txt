@@ -5,12 +5,17 @@ quorate_library(NAME ui_connect
     AccessPage.h
     CertificateView.cpp
     CertificateView.h
+    ClusterChoice.cpp
+    ClusterChoice.h
+    ClustersDialog.cpp
+    ClustersDialog.h
     CommandsPage.cpp
     CommandsPage.h
     ConnectController.cpp
     ConnectController.h
     ConnectDialog.cpp
     ConnectDialog.h
+    ExportClusters.cpp
     FileRow.cpp
     FingerprintPage.cpp
     FingerprintPage.h

@@ -8,6 +8,7 @@
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/connect/AccessPage.h"
+#include "ui/connect/ClustersDialog.h"
 #include "ui/connect/CommandsPage.h"
 #include "ui/connect/FingerprintPage.h"
 #include "ui/connect/FoundPage.h"
@@ -41,7 +42,7 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
     setAttribute(Qt::WA_DeleteOnClose);
     setAcceptDrops(true);
     const Theme& theme = context.theme;
-    resize(QSize(theme.px(600), theme.px(500)).boundedTo(screen()->availableSize()));
+    resize(QSize(theme.px(600), theme.px(600)).boundedTo(screen()->availableSize()));
     m_controller = new ConnectController(context, this);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(theme.px(20), theme.px(16), theme.px(20), theme.px(16));
@@ -83,6 +84,7 @@ void ConnectDialog::connectParts()
 {
     connect(m_start, &SourcePage::changed, this, &ConnectDialog::refresh);
     connect(m_start, &SourcePage::productWanted, this, &ConnectDialog::chooseProduct);
+    connect(m_start, &SourcePage::severalChosen, this, &ConnectDialog::handOver);
     connect(m_found, &FoundPage::changed, this, &ConnectDialog::refresh);
     connect(m_back, &QPushButton::clicked, m_controller, &ConnectController::goBack);
     connect(m_test, &QPushButton::clicked, this,
@@ -238,7 +240,24 @@ void ConnectDialog::cancel()
 void ConnectDialog::setClusterFile(const QString& path)
 {
     m_start->source().setText(path);
-    m_controller->useFile(path);
+    useFile(path);
+}
+
+void ConnectDialog::useFile(const QString& path)
+{
+    ClustersDialog::isNeededFor(m_context, path) ? handOver(path) : m_controller->useFile(path);
+}
+
+/// Queued, because this dialog may be about to open.
+void ConnectDialog::handOver(const QString& path)
+{
+    const auto open = [this, path] {
+        auto* several = new ClustersDialog(m_context, parentWidget());
+        several->openPath(path, m_start->hostList().sshConfig);
+        reject();
+        several->open();
+    };
+    QMetaObject::invokeMethod(this, open, Qt::QueuedConnection);
 }
 
 void ConnectDialog::setKnown(const ClusterFile& file, const QString& user,
@@ -272,9 +291,9 @@ void ConnectDialog::useSource()
     const QLineEdit& source = m_start->source();
     if (const service::HostList list = m_start->hostList(); !list.hosts.isEmpty()) {
         m_controller->discover(list);
-    } else if (QFileInfo(typedPath(source)).isFile()
+    } else if (QFileInfo(typedPath(source)).isFile() || QFileInfo(typedPath(source)).isDir()
                || source.text().endsWith(QStringLiteral(".json"))) {
-        m_controller->useFile(typedPath(source));
+        useFile(typedPath(source));
     } else {
         m_controller->useAddress(source.text());
     }

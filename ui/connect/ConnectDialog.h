@@ -68,6 +68,8 @@ private:
     void makeRoom(int pixels); ///< of height, at 100 %
     void chooseProduct();
     void useSource();
+    void useFile(const QString& path);
+    void handOver(const QString& path); ///< to ClustersDialog
     void useFound();
     void goOn();
 

@@ -3,11 +3,13 @@
 
 #include "core/platform/Registration.h"
 #include "ui/common/TypedPath.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/connect/FileRow.h"
 
 #include <QFormLayout>
 #include <QLineEdit>
+#include <QPointer>
 #include <QPushButton>
 
 namespace quorate::ui {
@@ -36,6 +38,7 @@ SourcePage::SourcePage(const UiContext& context, QWidget* parent)
     if (context.systems != nullptr) {
         addHost();
         addProduct();
+        addSeveral();
     }
     addSource();
     m_column->addStretch(1);
@@ -100,6 +103,36 @@ void SourcePage::addProduct()
                "Secure), or to list the hosts yourself."));
     m_column->addSpacing(m_context.theme.px(12));
     connect(button, &QPushButton::clicked, this, &SourcePage::productWanted);
+}
+
+void SourcePage::addSeveral()
+{
+    addText(tr("Several clusters at once"), TextStyle::Strong);
+    auto* folder = new QPushButton(tr("Folder of cluster files…"), this);
+    folder->setObjectName(QStringLiteral("folderButton"));
+    auto* inventory = new QPushButton(tr("Ansible inventory…"), this);
+    inventory->setObjectName(QStringLiteral("inventoryButton"));
+    auto* row = new QHBoxLayout;
+    row->addWidget(folder);
+    row->addWidget(inventory);
+    row->addStretch(1);
+    m_column->addLayout(row);
+    addText(tr("Quorate signs in to every host of an inventory. Save the inventory with "
+               "ansible-inventory --list first."));
+    m_column->addSpacing(m_context.theme.px(12));
+    const auto take = [self = QPointer(this)](const QString& path) {
+        if (self && !path.isEmpty()) {
+            Q_EMIT self->severalChosen(path);
+        }
+    };
+    connect(folder, &QPushButton::clicked, this, [this, take] {
+        m_context.dialogs.askDirectory({.title = tr("Choose a folder of cluster files")}, take);
+    });
+    connect(inventory, &QPushButton::clicked, this, [this, take] {
+        m_context.dialogs.askOpenFile({.title = tr("Choose an Ansible inventory"),
+                                       .filters = {tr("JSON (*.json)"), tr("All files (*)")}},
+                                      take);
+    });
 }
 
 void SourcePage::addSource()

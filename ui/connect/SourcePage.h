@@ -25,10 +25,12 @@ public:
 Q_SIGNALS:
     void changed();
     void productWanted();
+    void severalChosen(const QString& path); ///< a folder of cluster files, or an inventory
 
 private:
     void addHost();
     void addProduct();
+    void addSeveral();
     void addSource();
     void addText(const QString& text, TextStyle style = TextStyle::Body);
     QLineEdit* makeField(const QString& label, const QString& name, const QString& placeholder);

@@ -251,5 +251,70 @@ TEST_F(DiscoverHosts, TheOtherSystemsAreOfferedInTheSamePass)
         << "the name is taken";
 }
 
+/// The dialog for several clusters, which the first page of connecting leads to.
+class ConnectSeveral : public DiscoverHosts {
+protected:
+    template <typename T>
+    T* partOf(const QByteArray& cluster, const char* name)
+    {
+        return find<QWidget>(QByteArray("cluster-" + cluster).constData())
+            ->findChild<T*>(test::text(name));
+    }
+    bool awaitTitle(const char* part)
+    {
+        return test::waitUntil([&] {
+            const auto* title = window->findChild<QLabel*>(u"clustersTitle"_s);
+            return title != nullptr && title->text().contains(test::text(part));
+        });
+    }
+};
+
+TEST_F(ConnectSeveral, TheClustersOfAnInventoryAreTickedNamedAndExported)
+{
+    hosts.write("d/demo", "{}");
+    hosts.write("e/nothing", "");
+    hosts.write("inventory.json", R"({"kv": ["a", "b", "c"], "cache": ["d"], "web": ["e"]})");
+    dialogs.fileAnswers = {hosts.path("inventory.json"), hosts.path("out")};
+    ASSERT_TRUE(press("inventoryButton") && awaitTitle("Found 2 clusters on 5 hosts"));
+    EXPECT_EQ(find<KeyValueList>("otherHosts")->items().at(0).key, u"e");
+    partOf<QLineEdit>("kv", "clusterName")->setText(u"Cache"_s);
+    EXPECT_FALSE(press("connectClustersButton")) << "two have the same name";
+    partOf<QLineEdit>("kv", "clusterName")->setText(u"orders"_s);
+    partOf<QComboBox>("kv", "clusterEnvironment")->setCurrentText(u"Staging"_s);
+    partOf<QAbstractButton>("cache", "clusterCheck")->click();
+    ASSERT_TRUE(press("connectClustersButton") && awaitTitle("1 cluster is connected"));
+
+    ASSERT_EQ(stored().size(), 1U);
+    ASSERT_TRUE(press("closeClustersButton") && press("exportClustersAction"));
+    const ClusterFile file = ClusterFile::read(hosts.path("out/orders.json")).value();
+    EXPECT_EQ(file.environment, Environment::Staging);
+    EXPECT_EQ(file.nodes.size(), 3U);
+    EXPECT_TRUE(dialogs.messages.at(0).table.rows.at(0).at(1).contains(u"SSH configuration"));
+}
+
+TEST_F(ConnectSeveral, AFilesCommandAndItsDefinitionNeedConsent)
+{
+    test::runStandInServices(hosts);
+    hosts.write("out/queue.json", R"({"format": "quorate-cluster/1", "name": "queue",
+        "system": "service", "platform": "described", "environment": "test",
+        "nodes": [{"id": "a", "address": "ssh://a"}],
+        "settings": {"unit": "queue", "health": "touch $HOST/ran"}})");
+    type("sourceEdit", qPrintable(hosts.path("out/queue.json")));
+    ASSERT_TRUE(press("nextButton") && awaitTitle("Choose"));
+    ASSERT_TRUE(press("connectClustersButton") && awaitTitle("attention"));
+    EXPECT_FALSE(find<QWidget>("continueButton")->isVisible());
+    ASSERT_TRUE(press("acceptSettings") && press("connectClustersButton")
+                && awaitTitle("attention"));
+    EXPECT_FALSE(QFile::exists(hosts.path("a/ran")));
+
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    ASSERT_TRUE(press("continueButton"));
+    ConnectController& steps = find<ConnectDialog>("connectDialog")->controller();
+    ASSERT_EQ(steps.state(), Step::Commands);
+    steps.acceptDefinition();
+    ASSERT_TRUE(awaitTitle("1 cluster is connected"));
+    EXPECT_TRUE(QFile::exists(hosts.path("a/ran")));
+}
+
 } // namespace
 } // namespace quorate::ui
