@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The child process of Quorate's programs. It is not meant to be started by hand.
-//   quorate-helper --jq      evaluates jq programs (core/system/Jq.h)
+//   quorate-helper --jq      evaluates jq programs (core/system/JqHelpers.h)
 //   quorate-helper PROMPT    is ssh's askpass program (core/ssh/Prompts.h)
 #include "core/os/Os.h"
 
@@ -20,9 +20,8 @@ extern "C" {
 namespace {
 
 constexpr unsigned long kMemoryBytesMax = 512UL * 1024 * 1024;
-constexpr std::chrono::seconds kTimeout{30}; ///< ends a loop even if the parent is gone
-constexpr int kOutputsMax = 2;               ///< enough to tell that there is more than one
-constexpr std::size_t kProgramsMax = 64;
+constexpr int kOutputsMax = 2;            ///< enough to tell that there is more than one
+constexpr std::size_t kProgramsMax = 512; ///< one helper serves the definitions of all clusters
 /// Keeps two things as they are in jq 1.6: tonumber allows white space around the number, and
 /// error(null) has no output. There is no line break, so that errors keep their line numbers.
 constexpr const char* kPrelude =
@@ -46,10 +45,16 @@ public:
     Evaluator& operator=(const Evaluator&) = delete;
     ~Evaluator() { jv_free(m_errors); }
 
-    /// Takes [program, input], and returns {"outputs": […], "errors": […]}. With null as the
-    /// input, the program is only compiled.
+    /// Takes [program, input, milliseconds to compile, milliseconds to run], and returns
+    /// {"outputs": […], "errors": […]}. With null as the input, the program is only compiled.
     jv answer(jv request)
     {
+        const auto timeAt = [&request](int index) {
+            return std::chrono::milliseconds(
+                qint64(jv_number_value(jv_array_get(jv_copy(request), index))));
+        };
+        const auto toRun = timeAt(3);
+        quorate::os::limitThisProcess(kMemoryBytesMax, timeAt(2));
         const jv source = jv_array_get(jv_copy(request), 0);
         const jv input = jv_array_get(request, 1);
         const std::string program = jv_string_value(source);
@@ -57,6 +62,7 @@ public:
         jq_state* jq = compiled(program);
         jv outputs = jv_array();
         if (jq != nullptr && jv_get_kind(input) != JV_KIND_NULL) {
+            quorate::os::limitThisProcess(kMemoryBytesMax, toRun);
             outputs = run(jq, input);
         } else {
             jv_free(input);
@@ -118,16 +124,16 @@ int serveJq()
 {
     Evaluator evaluator;
     std::ios::sync_with_stdio(false);
+    quorate::os::limitThisProcess(kMemoryBytesMax, {});
     for (std::string line; std::getline(std::cin, line);) {
-        quorate::os::limitThisProcess(kMemoryBytesMax, kTimeout);
         const jv request = jv_parse(line.c_str());
         if (jv_get_kind(request) != JV_KIND_ARRAY) {
             return 1;
         }
         const jv text = jv_dump_string(evaluator.answer(request), 0);
+        quorate::os::limitThisProcess(kMemoryBytesMax, {});
         writeLine(jv_string_value(text));
         jv_free(text);
-        quorate::os::limitThisProcess(kMemoryBytesMax, {});
     }
     return 0;
 }

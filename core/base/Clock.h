@@ -6,6 +6,7 @@
 #include <atomic>
 #include <functional>
 #include <memory>
+#include <optional>
 
 class QObject;
 class QTimer;
@@ -26,6 +27,16 @@ public:
     /// acting on a response, compare this with the time of the request. Always call it on the same
     /// thread.
     [[nodiscard]] virtual TimePoint awakeSince() const = 0;
+
+    /// Records that this program, or a helper of it, has had to wait long for a processor. This and
+    /// the next two belong on the thread of `awakeSince`. See Overload.h.
+    void noteOverload() const;
+    [[nodiscard]] virtual bool wasOverloadedSince(TimePoint since) const;
+    /// Whether that happened in the last few seconds.
+    [[nodiscard]] bool isOverloaded() const;
+
+private:
+    mutable std::optional<TimePoint> m_overloadedAt;
 };
 
 /// A monotonic system clock. It starts at wall time, then follows a clock that cannot be set and
@@ -37,6 +48,8 @@ public:
     ~SystemClock() override;
     [[nodiscard]] TimePoint now() const override;
     [[nodiscard]] TimePoint awakeSince() const override;
+    /// A heartbeat that is late counts as an overload.
+    [[nodiscard]] bool wasOverloadedSince(TimePoint since) const override;
 
 private:
     void beat() const;
@@ -46,6 +59,7 @@ private:
     mutable std::atomic<Millis> m_stepped{}; ///< in all
     mutable std::unique_ptr<QTimer> m_heart; ///< heartbeat, started by the first awakeSince()
     mutable TimePoint m_lastBeat;
+    mutable TimePoint m_heartAt; ///< the last beat that came from the timer
     mutable TimePoint m_awakeSince;
 };
 

@@ -27,6 +27,9 @@ enum class ErrorKind {
 
 QString toString(ErrorKind kind);
 
+/// The code of a failure for which this computer lacked time or resources; see Overload.h.
+inline constexpr QLatin1String kOverloaded("overloaded");
+
 /// A failure as a value. Layers add context (which node, which step) and never flatten it to a
 /// string. User-facing text is built from the fields, by `describe` or by ui::errorText.
 struct Error {

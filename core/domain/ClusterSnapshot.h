@@ -44,6 +44,9 @@ struct NodeRecord {
     /// Needs `last`.
     [[nodiscard]] TimePoint heardAt() const { return unchangedAt.value_or(last->observedAt); }
     [[nodiscard]] bool cannotBeAsked() const { return error && error->code == kCannotAsk; }
+    [[nodiscard]] bool hasMetOverload() const { return error && error->code == kOverloaded; }
+    /// The last attempt failed, but not because the node is silent.
+    [[nodiscard]] bool isUnknown() const { return cannotBeAsked() || hasMetOverload(); }
 };
 
 /// Maintenance that another installation of Quorate has begun or scheduled.

@@ -7,4 +7,7 @@ namespace quorate::os {
 /// with 1,024 on Linux and 256 on macOS. Not on Windows, which has no such limit.
 void allowManyOpenFiles();
 
+/// Whether about this many more files fit below that limit.
+[[nodiscard]] bool canOpenFiles(int count);
+
 } // namespace quorate::os

@@ -73,8 +73,10 @@ void closeInheritedFiles();
 enum class Ending { Ask, Kill };
 /// Ends another process. Windows cannot ask it to end, and always kills it.
 void endProcess(qint64 pid, Ending how);
-/// Limits the memory of this process, and ends it after `timeout`. Zero cancels the timeout.
-void limitThisProcess(std::size_t memoryBytes, std::chrono::seconds timeout);
+/// Limits the memory of this process, and ends it with the status kOutOfTime once it has used this
+/// much more processor time. Zero cancels that.
+void limitThisProcess(std::size_t memoryBytes, std::chrono::milliseconds processorTime);
+inline constexpr int kOutOfTime = 124;
 
 /// Makes a write to a closed pipe fail instead of ending this process.
 void ignoreBrokenPipes();

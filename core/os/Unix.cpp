@@ -17,6 +17,7 @@
 #include <pwd.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
+#include <sys/time.h>
 #include <termios.h>
 #include <unistd.h>
 
@@ -227,6 +228,18 @@ void allowManyOpenFiles()
     }
 }
 
+bool canOpenFiles(int count)
+{
+    rlimit limit{};
+    const int lowestFree = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
+    if (lowestFree < 0) {
+        return false;
+    }
+    ::close(lowestFree);
+    return ::getrlimit(RLIMIT_NOFILE, &limit) != 0
+           || rlim_t(lowestFree) + rlim_t(count) <= limit.rlim_cur;
+}
+
 void closeInheritedFiles()
 {
     for (int file = STDERR_FILENO + 1; file < kInheritedFilesMax; ++file) {
@@ -241,13 +254,19 @@ void endProcess(qint64 pid, Ending how)
     }
 }
 
-void limitThisProcess(std::size_t memoryBytes, std::chrono::seconds timeout)
+void limitThisProcess(std::size_t memoryBytes, std::chrono::milliseconds processorTime)
 {
     const rlimit memory{memoryBytes, memoryBytes};
     const rlimit none{0, 0};
     ::setrlimit(RLIMIT_AS, &memory);
     ::setrlimit(RLIMIT_CORE, &none);
-    ::alarm(static_cast<unsigned>(timeout.count()));
+    std::signal(SIGPROF, [](int) { ::_exit(kOutOfTime); });
+    const auto seconds = std::chrono::floor<std::chrono::seconds>(processorTime);
+    itimerval timer{};
+    timer.it_value.tv_sec = seconds.count();
+    timer.it_value.tv_usec =
+        suseconds_t(std::chrono::microseconds(processorTime - seconds).count());
+    ::setitimer(ITIMER_PROF, &timer, nullptr);
 }
 
 void ignoreBrokenPipes() { std::signal(SIGPIPE, SIG_IGN); }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Processes. The other Windows files implement the rest.
+#include "core/os/OpenFiles.h"
 #include "core/os/Os.h"
 #include "core/os/Workstation.h"
 
@@ -9,6 +10,9 @@
 #include <QVariant>
 
 #include <array>
+#include <atomic>
+#include <bit>
+#include <climits>
 
 #include <qt_windows.h>
 
@@ -145,8 +149,18 @@ void endProcess(qint64 pid, Ending /*how*/)
     }
 }
 
-void limitThisProcess(std::size_t memoryBytes, std::chrono::seconds timeout)
+bool canOpenFiles(int) { return true; }
+
+void limitThisProcess(std::size_t memoryBytes, std::chrono::milliseconds processorTime)
 {
+    constexpr LONGLONG kTicksPerMs = 10'000; // Windows counts in units of 100 ns
+    constexpr DWORD kLookEveryMs = 100;
+    static constexpr auto usedTicks = [] {
+        FILETIME created{}, exited{}, kernel{}, user{};
+        GetProcessTimes(GetCurrentProcess(), &created, &exited, &kernel, &user);
+        return std::bit_cast<LONGLONG>(kernel) + std::bit_cast<LONGLONG>(user);
+    };
+    static std::atomic<LONGLONG> ticksMax;
     static const PTP_TIMER timer = [memoryBytes] {
         const HANDLE job = CreateJobObjectW(nullptr, nullptr);
         JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits{};
@@ -155,14 +169,18 @@ void limitThisProcess(std::size_t memoryBytes, std::chrono::seconds timeout)
         SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
         AssignProcessToJobObject(job, GetCurrentProcess());
         SetErrorMode(SEM_NOGPFAULTERRORBOX);
-        return CreateThreadpoolTimer([](PTP_CALLBACK_INSTANCE, void*,
-                                        PTP_TIMER) { TerminateProcess(GetCurrentProcess(), 1); },
-                                     nullptr, nullptr);
+        return CreateThreadpoolTimer(
+            [](PTP_CALLBACK_INSTANCE, void*, PTP_TIMER) {
+                if (usedTicks() > ticksMax) {
+                    TerminateProcess(GetCurrentProcess(), kOutOfTime);
+                }
+            },
+            nullptr, nullptr);
     }();
-    // A negative time is relative, in units of 100 ns.
-    const auto ticks = quint64(-std::chrono::nanoseconds(timeout).count() / 100);
-    FILETIME due{DWORD(ticks), DWORD(ticks >> 32)};
-    SetThreadpoolTimer(timer, timeout.count() > 0 ? &due : nullptr, 0, 0);
+    const bool isLimited = processorTime.count() > 0;
+    ticksMax = isLimited ? usedTicks() + processorTime.count() * kTicksPerMs : LLONG_MAX;
+    auto due = std::bit_cast<FILETIME>(-kTicksPerMs * kLookEveryMs); // a negative time is relative
+    SetThreadpoolTimer(timer, isLimited ? &due : nullptr, kLookEveryMs, 0);
 }
 
 void ignoreBrokenPipes() {} // Windows has no such signal

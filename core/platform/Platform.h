@@ -115,6 +115,8 @@ public:
     /// Whether requests are waiting for a sign-in program to finish. That time does not count
     /// against the nodes.
     [[nodiscard]] virtual bool isSigningIn() const { return false; }
+    /// Whether the node's poll waits for its turn on this computer. Nor does that time count.
+    [[nodiscard]] virtual bool isQueued(const NodeId&) const { return false; }
     /// The cluster's current node list, for example from an address that outlives the nodes (a load
     /// balancer). Empty if there is no reliable source.
     [[nodiscard]] virtual Async<std::vector<ClusterFileNode>> findNodes(std::stop_token stop)

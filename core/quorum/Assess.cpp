@@ -124,7 +124,7 @@ Said tellSilence(const NodeRecord* record, const PeerWords& words)
                  QT_TRANSLATE_NOOP("Text", "%1 are not in the cluster file")},
                 Text::tr("Quorate cannot query it")};
     }
-    if (record->cannotBeAsked()) {
+    if (record->isUnknown()) {
         return {silenceOf(record->error).predicate, record->error->message};
     }
     if (!record->last) {

@@ -40,7 +40,7 @@ QStringList respondersInOutage(const ClusterSnapshot& snapshot, const Assessment
             }
             names.append(node.name);
         } else if (node.isInClusterFile()) {
-            if (node.cannotBeAsked() || !node.failingSince || *node.failingSince > silentBy) {
+            if (node.isUnknown() || !node.failingSince || *node.failingSince > silentBy) {
                 return {};
             }
             isAnySilent = true;

@@ -81,7 +81,7 @@ NodeLabel labelOf(const NodeRecord& record, const VoterVerdict* verdict, Standin
         return standing == Standing::Joining ? labelOfState(NodeState::Joining)
                                              : NodeLabel{Kind::Impaired, Text::tr("Not a member")};
     }
-    if (record.cannotBeAsked()) {
+    if (record.isUnknown()) {
         return labelOfState(NodeState::Unrecognised);
     }
     if (verdict != nullptr) {

@@ -96,6 +96,10 @@ Sentence cutOff(const Evidence& evidence)
     if (nodes.empty()) {
         return withUnknown(Text::tr("No nodes are known"), {});
     }
+    if (const auto missed = std::ranges::find_if(nodes, &NodeRecord::hasMetOverload);
+        missed != nodes.end()) {
+        return withUnknown(missed->error->message, {});
+    }
     const bool allFail = std::ranges::all_of(
         nodes, [](const NodeRecord& r) { return r.error.has_value() || !r.isInClusterFile(); });
     if (const auto unasked = std::ranges::find_if(nodes, &NodeRecord::cannotBeAsked);

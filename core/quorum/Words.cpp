@@ -76,7 +76,7 @@ Silence silenceOf(const std::optional<Error>& error)
                 QT_TRANSLATE_NOOP("Text",
                                   "No node sends a response that the system definition can parse")};
     }
-    if (error && error->code == kCannotAsk) {
+    if (error && (error->code == kCannotAsk || error->code == kOverloaded)) {
         return {{QT_TRANSLATE_NOOP("Text", "%1 is in an unknown state"),
                  QT_TRANSLATE_NOOP("Text", "%1 are in an unknown state")},
                 QT_TRANSLATE_NOOP("Text", "Quorate cannot query any node")};

@@ -36,7 +36,7 @@ bool isUnexplained(const procedure::Plan& plan, const run::RunState& state, cons
     // A peer that responds may be busy with a handover, or with copying data to the node.
     return !isStopped
            && (node.isReachable() ? isUnplannedStop(state) && !node.last->self.cordoned
-                                  : !node.cannotBeAsked());
+                                  : !node.isUnknown());
 }
 
 /// To the second, which toDurationText is not.

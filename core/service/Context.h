@@ -52,6 +52,7 @@ struct Context {
     /// keychain.
     std::map<QString, secret::SecretPtr> givenSecrets{};
     ClusterRegistry* clusters = nullptr; ///< set by the registry
+    std::size_t hostsInForeground = 0;   ///< of all clusters; see NodePolls::Limits
 
     [[nodiscard]] bool hasActiveRun(const ClusterId& cluster) const
     {

@@ -6,6 +6,7 @@ quorate_library(NAME ssh
     Config.cpp
     Diagnosis.cpp
     JumpHosts.cpp
+    Places.cpp
     Program.cpp
     Prompts.cpp
     Shell.cpp

@@ -60,6 +60,13 @@ Verdict verdictOf(const Error& error)
 
 } // namespace
 
+Error noAnswerFrom(const QString& host, Millis timeout)
+{
+    return makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
+                     Text::tr("%1 did not respond within %2").arg(host, toDurationText(timeout)),
+                     Text::tr("Check the host and the network connection to it"));
+}
+
 QStringList Login::arguments() const
 {
     QStringList words = commonOptions(isHeld);
@@ -83,12 +90,7 @@ Client::Client(Login login, Prompts& prompts, QObject* parent)
     m_sudoQuiet.setSingleShot(true);
     connect(&m_sudoQuiet, &QTimer::timeout, this, &Client::answerSudo);
     m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, [this] {
-        end(-1, makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
-                          Text::tr("%1 did not respond within %2")
-                              .arg(m_login.host, toDurationText(m_timer.intervalAsDuration())),
-                          Text::tr("Check the host and the network connection to it")));
-    });
+    connect(&m_timer, &QTimer::timeout, this, &Client::onTimeout);
     connect(&m_process, &QProcess::readyReadStandardOutput, this, &Client::read);
     connect(&m_process, &QProcess::readyReadStandardError, this, [this] {
         m_messages = (m_messages + m_process.readAllStandardError()).right(kKeptBytes);
@@ -140,7 +142,7 @@ void Client::start(const QString& bareCommand)
                     m_process.setProgram(program());
                     m_process.setArguments(patienceFor(m_route, m_version)
                                            << m_route.arguments << m_login.arguments() << command);
-                    launch();
+                    launchInTurn();
                 });
             });
 }
@@ -170,6 +172,24 @@ void Client::share(const QString& socket, const Route& route)
     launch();
 }
 
+void Client::launchInTurn()
+{
+    if (m_hasEnded || !m_prompts) {
+        return;
+    }
+    m_isQueued = true;
+    m_place = new QObject(this);
+    m_prompts->places().take(m_place, m_login.cluster, [this] {
+        m_isQueued = false;
+        const bool isAtWork = m_prompts->places().isPreferred(m_login.cluster);
+        if (const Result<void> room = checkOpenFiles(isAtWork); !room) {
+            end(-1, room.error());
+            return;
+        }
+        launch();
+    });
+}
+
 void Client::launch()
 {
     if (m_hasEnded) {
@@ -192,11 +212,25 @@ void Client::setTimeout(Millis timeout)
     m_timeout = timeout;
     if (timeout > Millis(0) && !m_hasEnded && m_process.state() != QProcess::NotRunning) {
         m_timer.start(timeout);
+        if (m_prompts) {
+            m_fairness.start(m_prompts->clock());
+        }
         if (m_ticket) {
             m_ticket->start(kTurnMax);
         }
     } else {
         m_timer.stop();
+    }
+}
+
+void Client::onTimeout()
+{
+    switch (m_prompts ? m_fairness.judge(m_prompts->clock()) : FairTimeout::Outcome::Expired) {
+    case FairTimeout::Outcome::WaitAgain: m_timer.start(); break;
+    case FairTimeout::Outcome::Overloaded: end(-1, overloadError()); break;
+    case FairTimeout::Outcome::Expired:
+        end(-1, noAnswerFrom(m_login.host, m_timer.intervalAsDuration()));
+        break;
     }
 }
 
@@ -209,6 +243,7 @@ void Client::close()
     os::killGroup(m_process);
     delete m_ticket;
     delete m_mark;
+    delete m_place;
     conclude(Verdict::Unknown);
 }
 
@@ -262,6 +297,7 @@ void Client::onLoggedIn()
 {
     m_route.reachesJumpHost = false;
     delete m_ticket;
+    delete m_place;
     conclude(Verdict::Accepted);
 }
 

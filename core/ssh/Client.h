@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/base/Time.h"
+#include "core/base/Overload.h"
 #include "core/ssh/Prompts.h"
 
 #include <QProcess>
@@ -40,6 +40,9 @@ struct Route {
     bool startsSsh = false;       ///< which reads the configuration again, for the jump host
 };
 
+/// Timeout error "no-answer".
+[[nodiscard]] Error noAnswerFrom(const QString& host, Millis timeout);
+
 /// One ssh process. After `ready`, what is written goes to a POSIX shell on the host, as root if
 /// the login asks for sudo. Whatever a banner or the login shell printed has been discarded.
 class Client final : public QObject {
@@ -54,6 +57,8 @@ public:
     /// After `ready`, other ssh processes can use the connection through `socket`.
     void share(const QString& socket, const Route& route);
     [[nodiscard]] bool isReady() const { return m_isReady; }
+    /// Whether it waits for its turn among the logins of this program.
+    [[nodiscard]] bool isQueued() const { return m_isQueued; }
     [[nodiscard]] QProcess& process() { return m_process; }
     [[nodiscard]] QString messages() const { return QString::fromUtf8(m_messages); }
 
@@ -70,7 +75,9 @@ Q_SIGNALS:
     void ended(int status, const quorate::Error& error);
 
 private:
+    void launchInTurn();
     void launch();
+    void onTimeout();
     void read();
     void handshake();
     void onLoggedIn();
@@ -91,7 +98,9 @@ private:
     QPointer<QTimer>
         m_ticket;             ///< for JumpHosts::route; expires so that a dead host holds up nobody
     QPointer<QObject> m_mark; ///< for Prompts::begin
+    QPointer<QObject> m_place; ///< for Places::take
     Millis m_timeout{};
+    FairTimeout m_fairness;
     QTimer m_timer;
     QTimer m_sudoQuiet;
     QByteArray m_marker = newMarker();
@@ -101,6 +110,7 @@ private:
     SecretPtr m_sudoPassword; ///< until sudo prompts for it
     QString m_sudoPrompt;     ///< with which it did
     int m_drops = 0;
+    bool m_isQueued = false;
     bool m_wasAsked = false;
     bool m_sudoPrompts = false;
     bool m_isBare = false;

@@ -62,6 +62,9 @@ std::optional<Jump> jumpOfCommand(const QString& command)
 
 Async<QString> querySsh(const QString& host, const QStringList& arguments, QObject* owner)
 {
+    if (const Result<void> room = checkOpenFiles(/*isUrgent=*/true); !room) {
+        return ready<QString>(fail(room.error()));
+    }
     const ProgramCall call{.program = program(), .arguments = arguments, .timeout = kQueryTimeout};
     return andThen(runProgram(call, owner), [host](const ProgramEnd& end) -> Result<QString> {
         if (end.how == ProgramEnd::How::NotStarted) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ssh/Program.h"
 
+#include "core/os/OpenFiles.h"
 #include "core/ssh/Diagnosis.h"
 
 #include <QDir>
@@ -25,6 +26,18 @@ Error programNotStarted()
     return makeError(ErrorKind::Validation, QStringLiteral("no-ssh"),
                      Text::tr("Quorate cannot start the SSH client \"%1\"").arg(program()),
                      Text::tr("Install the OpenSSH client, or set QUORATE_SSH to its path"));
+}
+
+Result<void> checkOpenFiles(bool isUrgent)
+{
+    constexpr int kForStoreAndLog = 32;
+    constexpr int kForRuns = 64;
+    if (os::canOpenFiles(kForStoreAndLog + (isUrgent ? 0 : kForRuns))) {
+        return {};
+    }
+    return fail(ErrorKind::Transport, kOverloaded,
+                Text::tr("This computer allows too few open files to connect to all hosts"),
+                Text::tr("Raise the hard limit on open files (ulimit -Hn), and restart Quorate"));
 }
 
 bool waitsOutConnectTimeout(const QString& version)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/base/Error.h"
+#include "core/base/Result.h"
 
 class QProcess;
 
@@ -12,6 +12,8 @@ namespace quorate::ssh {
 /// The value of QUORATE_SSH, or else "ssh".
 [[nodiscard]] QString program();
 [[nodiscard]] Error programNotStarted();
+/// Whether another ssh leaves enough open files for the rest of this program.
+[[nodiscard]] Result<void> checkOpenFiles(bool isUrgent);
 
 /// Before 8.6, the port to Windows waits for all of ConnectTimeout even if the host responds.
 [[nodiscard]] bool waitsOutConnectTimeout(const QString& version);

@@ -16,6 +16,7 @@ namespace {
 
 constexpr qint64 kQuestionBytesMax = 16LL * 1024;
 constexpr Millis kDeferenceMax = Seconds(3); ///< for a host that is listed earlier
+constexpr std::size_t kLoginsAtOnceMax = 32; ///< each key exchange takes much processor time
 
 Prompt::Kind kindOf(const QByteArray& hint, const QString& text)
 {
@@ -54,10 +55,13 @@ bool asksForCode(const QString& text)
 
 QByteArray newMarker() { return QUuid::createUuid().toByteArray(QUuid::Id128); }
 
-Prompts::Prompts(Prompter prompter, QObject* parent, Notifier notifier)
+Prompts::Prompts(Prompter prompter, QObject* parent, Notifier notifier,
+                 std::shared_ptr<const Clock> clock)
     : QObject(parent)
     , m_prompter(std::move(prompter))
     , m_notifier(std::move(notifier))
+    , m_clock(std::move(clock))
+    , m_places(kLoginsAtOnceMax, m_clock)
     , m_jumpHosts(std::make_unique<JumpHosts>(*this))
 {
     m_server.setSocketOptions(QLocalServer::UserAccessOption);

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/Prompt.h"
-#include "core/base/Time.h"
+#include "core/ssh/Places.h"
 
 #include <QLocalServer>
 #include <QPointer>
@@ -48,7 +48,8 @@ public:
     /// Shows a notice such as "touch your security key". An empty text withdraws it.
     using Notifier = std::function<void(const Text&)>;
 
-    Prompts(Prompter prompter, QObject* parent, Notifier notifier = {});
+    Prompts(Prompter prompter, QObject* parent, Notifier notifier = {},
+            std::shared_ptr<const Clock> clock = std::make_shared<SystemClock>());
     ~Prompts() override;
 
     /// Returns the environment that makes ssh call `handler`, for as long as `owner` exists.
@@ -69,6 +70,9 @@ public:
 
     /// The logins that are kept open so that their questions are not asked again.
     [[nodiscard]] JumpHosts& jumpHosts() { return *m_jumpHosts; }
+    /// For the logins that are under way.
+    [[nodiscard]] Places& places() { return m_places; }
+    [[nodiscard]] const Clock& clock() const { return *m_clock; }
     /// What `ssh -V` prints. It is asked once.
     [[nodiscard]] Async<QString> clientVersion();
 
@@ -109,6 +113,8 @@ private:
 
     Prompter m_prompter;
     Notifier m_notifier;
+    std::shared_ptr<const Clock> m_clock;
+    Places m_places;
     QLocalServer m_server;
     std::map<QByteArray, Handler> m_handlers; ///< by token
     std::map<QString, Account> m_accounts;

@@ -60,11 +60,14 @@ Async<Output> Shell::run(QByteArray script, Millis timeout, std::stop_token stop
 /// Fails the requests but keeps the connection. The first stays queued, to receive its output.
 void Shell::giveUpWaiting()
 {
-    const Error error =
-        makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
-                  Text::tr("%1 did not respond within %2")
-                      .arg(m_login.host, toDurationText(m_patience.intervalAsDuration())),
-                  Text::tr("Check the host and the network connection to it"));
+    const FairTimeout::Outcome outcome = m_fairness.judge(*m_clock);
+    if (outcome == FairTimeout::Outcome::WaitAgain) {
+        m_patience.start();
+        return;
+    }
+    const Error error = outcome == FairTimeout::Outcome::Overloaded
+                            ? overloadError()
+                            : noAnswerFrom(m_login.host, m_patience.intervalAsDuration());
     m_stall = error;
     const std::deque<Request> overdue = m_queue;
     m_queue.resize(1);
@@ -110,6 +113,7 @@ void Shell::sendNext()
         m_client->setTimeout(m_login.isHeld ? next.timeout + kStallMax : next.timeout);
         if (m_login.isHeld) {
             m_patience.start(next.timeout);
+            m_fairness.start(*m_clock);
         }
         // One compound command, so that a request that is cut short does not run in part.
         m_client->process().write(withTake("{ printf " + m_marker + "; (eval "
@@ -155,7 +159,8 @@ void Shell::receive(const QByteArray& bytes)
 
 void Shell::lose(const Error& error)
 {
-    const bool isCutOff = error.kind == ErrorKind::Transport || error.kind == ErrorKind::Timeout;
+    const bool isCutOff = (error.kind == ErrorKind::Transport || error.kind == ErrorKind::Timeout)
+                          && error.code != kOverloaded;
     const bool triesFallback =
         isCutOff && !m_client->isReady() && !m_isOnFallback && m_login.fallbackPort > 0;
     m_client->close();

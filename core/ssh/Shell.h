@@ -30,6 +30,7 @@ public:
     /// run. A stop request only keeps it from being sent.
     [[nodiscard]] Async<Output> run(QByteArray script, Millis timeout, std::stop_token stop = {});
     [[nodiscard]] bool isConnecting() const { return m_client != nullptr && !m_client->isReady(); }
+    [[nodiscard]] bool isQueued() const { return m_client != nullptr && m_client->isQueued(); }
     /// Ends the pause after a denied login.
     void retryLogin() { m_denial.reset(); }
 
@@ -59,6 +60,7 @@ private:
     std::optional<Error> m_denial;
     TimePoint m_deniedAt;
     QTimer m_patience;            ///< the timeout of the first request on a held connection
+    FairTimeout m_fairness;       ///< of that timeout
     std::optional<Error> m_stall; ///< while that request is overdue
     bool m_isOnFallback = false;
 };

@@ -16,6 +16,7 @@ quorate_library(NAME system
     Folders.cpp
     HostChecks.cpp
     Jq.cpp
+    JqHelpers.cpp
     Library.cpp
     OwnText.cpp
     PollResult.cpp

@@ -2,9 +2,6 @@
 #include "core/system/Jq.h"
 
 #include "core/base/Async.h"
-#include "core/base/HelperProgram.h"
-#include "core/base/Json.h"
-#include "core/os/Os.h"
 #include "core/system/Request.h"
 
 #include <QJsonArray>
@@ -16,16 +13,8 @@ namespace {
 
 constexpr qint64 kPollReplyBytesMax = 1024LL * 1024;
 constexpr qint64 kListReplyBytesMax = 32LL * 1024 * 1024; ///< of other expressions
-constexpr int kReplyValuesMax = 2'000'000;
 constexpr qsizetype kExactDigits = 15; ///< a double holds every integer of this length
 constexpr qsizetype kJqMessageMax = 300;
-
-Error unreadable(const Text& why)
-{
-    return makeError(ErrorKind::Protocol, QStringLiteral("bad-observation"),
-                     Text::tr("The jq program of the system definition failed: %1").arg(why),
-                     Text::tr("Test the definition against this host to see the raw responses"));
-}
 
 QString firstError(const QJsonObject& reply)
 {
@@ -72,10 +61,10 @@ Result<QJsonObject> onlyObject(const QJsonObject& reply)
 {
     const QJsonArray outputs = reply[QLatin1String("outputs")].toArray();
     if (const QString error = firstError(reply); !error.isEmpty()) {
-        return fail(unreadable(error.section(u'\n', 0, 0).left(kJqMessageMax)));
+        return fail(jqFailure(error.section(u'\n', 0, 0).left(kJqMessageMax)));
     }
     if (outputs.size() != 1 || !outputs.first().isObject()) {
-        return fail(unreadable(
+        return fail(jqFailure(
             outputs.isEmpty() ? Text::tr(
                 "it produced no output; a filter such as capture or select found no match")
                               : Text::tr("it must produce exactly one object")));
@@ -145,22 +134,16 @@ QJsonValue losslessJson(const QByteArray& text)
 Jq::Jq(DefinitionPtr definition, QObject* parent, Millis timeout)
     : QObject(parent)
     , m_definition(std::move(definition))
-{
-    m_timer.setSingleShot(true);
-    m_timer.setInterval(timeout);
-    connect(&m_timer, &QTimer::timeout, this, [this, timeout] {
-        abort(Text::tr("it did not finish within %1").arg(toDurationText(timeout)));
-    });
-}
+    , m_helpers(std::make_shared<JqHelpers>(std::make_shared<SystemClock>()))
+    , m_timeout(timeout)
+{}
 
-Jq::~Jq()
-{
-    if (m_process != nullptr) {
-        m_process->disconnect(this);
-        m_process->kill();
-        m_process->waitForFinished();
-    }
-}
+Jq::Jq(DefinitionPtr definition, std::shared_ptr<JqHelpers> helpers)
+    : m_definition(std::move(definition))
+    , m_helpers(std::move(helpers))
+{}
+
+Jq::~Jq() { m_helpers->forget(this); }
 
 Async<bool> Jq::compile()
 {
@@ -179,15 +162,16 @@ Async<bool> Jq::compile()
 Async<QJsonObject> Jq::run(const QJsonObject& answers, const QString& node,
                            const Variables& settings)
 {
-    return andThen(send(m_definition->jq, QJsonArray{answers, node, objectOf(settings)}),
+    return andThen(send(m_definition->jq, QJsonArray{answers, node, objectOf(settings)}, node),
                    &onlyObject);
 }
 
 Async<QJsonObject> Jq::discover(const QJsonObject& answers, const QString& node,
                                 const Variables& settings)
 {
-    return andThen(send(m_definition->discover.jq, QJsonArray{answers, node, objectOf(settings)}),
-                   &onlyObject);
+    return andThen(
+        send(m_definition->discover.jq, QJsonArray{answers, node, objectOf(settings)}, node),
+        &onlyObject);
 }
 
 Async<QJsonValue> Jq::evaluate(const QString& expression, const QJsonObject& input,
@@ -256,84 +240,18 @@ Async<QStringList> Jq::checkExpressions()
     return problems;
 }
 
-Async<QJsonObject> Jq::send(const QString& program, const QJsonValue& input)
+Async<QJsonObject> Jq::send(const QString& program, const QJsonValue& input, const QString& node)
 {
     // The program stays on its own line numbers. Inside parentheses it cannot import modules.
     return enqueue(QLatin1String(".[1]as$node|.[2]as$settings|.[0]|(") + program
                        + QLatin1String("\n)"),
-                   input, kPollReplyBytesMax);
+                   input, kPollReplyBytesMax, node);
 }
 
 Async<QJsonObject> Jq::enqueue(const QString& program, const QJsonValue& input,
-                               qint64 replyBytesMax)
+                               qint64 replyBytesMax, const QString& node)
 {
-    m_queue.push_back(
-        {QJsonDocument(QJsonArray{program, input}).toJson(QJsonDocument::Compact) + '\n',
-         replyBytesMax,
-         {}});
-    Async<QJsonObject> reply = m_queue.back().reply.future();
-    sendNext();
-    return reply;
-}
-
-void Jq::sendNext()
-{
-    if (m_queue.empty() || m_timer.isActive()) {
-        return;
-    }
-    m_timer.start();
-    if (m_process == nullptr) {
-        m_process = new QProcess(this);
-        QProcessEnvironment environment; // an empty one would be inherited
-        environment.insert(QStringLiteral("LC_ALL"), QStringLiteral("C"));
-        m_process->setProcessEnvironment(environment);
-        m_process->setStandardErrorFile(QProcess::nullDevice());
-        os::giveOwnGroup(*m_process); // Ctrl-C is meant for the run
-        connect(m_process, &QProcess::readyRead, this, &Jq::read);
-        connect(m_process, &QProcess::finished, this,
-                [this] { abort(Text::tr("it ran out of memory or crashed")); });
-        m_process->start(helperProgram(), {QStringLiteral("--jq")});
-        if (!m_process->waitForStarted()) {
-            abort(Text::tr("quorate-helper is missing from the program folder; reinstall Quorate"));
-            return;
-        }
-    }
-    m_process->write(m_queue.front().line);
-}
-
-void Jq::read()
-{
-    const JsonLimits limits{.bytesMax = m_queue.empty() ? 0 : m_queue.front().replyBytesMax,
-                            .valuesMax = kReplyValuesMax};
-    if (m_process->bytesAvailable() > limits.bytesMax) {
-        abort(Text::tr("its output is too large"));
-    } else if (m_process->canReadLine()) {
-        finish(parseJsonObject(m_process->readLine(), limits).map_error([](const Error& error) {
-            return unreadable(error.message);
-        }));
-    }
-}
-
-void Jq::abort(const Text& why)
-{
-    QProcess* process = std::exchange(m_process, nullptr);
-    process->disconnect(this);
-    process->kill();
-    process->waitForFinished();
-    process->deleteLater();
-    finish(fail(unreadable(why)));
-}
-
-void Jq::finish(Result<QJsonObject> reply)
-{
-    m_timer.stop();
-    if (m_queue.empty()) {
-        return;
-    }
-    const Resolver<QJsonObject> out = m_queue.front().reply;
-    m_queue.pop_front();
-    sendNext();
-    out.resolve(std::move(reply));
+    return m_helpers->send({this, node, program, input, m_timeout, replyBytesMax});
 }
 
 } // namespace quorate::systems

@@ -1,26 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/base/Resolver.h"
-#include "core/base/Time.h"
 #include "core/system/Definition.h"
-
-#include <QJsonObject>
-#include <QProcess>
-#include <QTimer>
-
-#include <deque>
+#include "core/system/JqHelpers.h"
 
 namespace quorate::systems {
 
-/// Runs the jq program of one definition. A program can loop, exhaust memory or read the
-/// environment, so it runs in a child process (app/helper) with limits and an empty environment.
-/// The process is reused, and replaced when it fails.
+/// Runs the jq programs of one definition. Results are Cancelled once it is destroyed.
 class Jq final : public QObject {
 public:
-    static constexpr Millis kTimeout = Seconds(5);
+    static constexpr Millis kTimeout = Seconds(5); ///< of processor time
 
+    /// With helpers of its own.
     explicit Jq(DefinitionPtr definition, QObject* parent = nullptr, Millis timeout = kTimeout);
+    Jq(DefinitionPtr definition, std::shared_ptr<JqHelpers> helpers);
     ~Jq() override;
 
     /// Validation error "bad-system", with the line in system.yaml.
@@ -39,24 +32,14 @@ public:
     [[nodiscard]] Async<QStringList> checkExpressions();
 
 private:
-    struct Call {
-        QByteArray line;
-        qint64 replyBytesMax = 0;
-        Resolver<QJsonObject> reply;
-    };
-
-    [[nodiscard]] Async<QJsonObject> send(const QString& program, const QJsonValue& input);
+    [[nodiscard]] Async<QJsonObject> send(const QString& program, const QJsonValue& input,
+                                          const QString& node = {});
     [[nodiscard]] Async<QJsonObject> enqueue(const QString& program, const QJsonValue& input,
-                                             qint64 replyBytesMax);
-    void sendNext();
-    void read();
-    void abort(const Text& why);
-    void finish(Result<QJsonObject> reply);
+                                             qint64 replyBytesMax, const QString& node = {});
 
     DefinitionPtr m_definition;
-    QProcess* m_process = nullptr;
-    QTimer m_timer;
-    std::deque<Call> m_queue; ///< the first is being evaluated
+    std::shared_ptr<JqHelpers> m_helpers;
+    Millis m_timeout = kTimeout;
 };
 
 /// Parses an answer as JSON; null if it is not JSON. Long integers become strings, because jq 1.6

@@ -62,6 +62,12 @@ void addConnection(std::vector<AttentionItem>& items, const service::ClusterStat
                  QObject::tr("Edit connection…")));
         return;
     }
+    if (status.connectionError && status.connectionError->code == kOverloaded) {
+        items.push_back(item("refresh", {Glyph::Ring, Tone::Unknown, {}},
+                             Text::sentences({status.connectionError->cure}).translated(),
+                             QObject::tr("Refresh")));
+        return;
+    }
     switch (status.connection) {
     case ConnectionState::NeedsPassword:
         items.push_back(item("sign-in", bad,

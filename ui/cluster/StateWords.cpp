@@ -22,6 +22,11 @@ QString clusterName(service::ClusterRegistry& clusters, const ClusterIdentity& i
     return service::distinctName(clusters, identity);
 }
 
+QString removedClusterName(const QString& name)
+{
+    return Text::tr("%1 (removed)").arg(name).translated();
+}
+
 QString systemTitle(service::ClusterService& cluster)
 {
     const service::StatusPtr status = cluster.status();
@@ -157,7 +162,7 @@ QString captionOf(const service::ClusterStatus& status, TimePoint now)
         return QObject::tr("down?");
     }
     if (status.nodesReachable > 0
-        || std::ranges::any_of(status.snapshot->nodes, &NodeRecord::cannotBeAsked)) {
+        || std::ranges::any_of(status.snapshot->nodes, &NodeRecord::isUnknown)) {
         return QObject::tr("unknown");
     }
     const auto newest = status.snapshot->newestAnswer();

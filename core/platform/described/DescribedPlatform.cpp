@@ -112,6 +112,10 @@ public:
     }
 
     [[nodiscard]] bool isSigningIn() const override { return m_hosts.isConnecting(); }
+    [[nodiscard]] bool isQueued(const NodeId& node) const override
+    {
+        return m_poller.isQueued(node);
+    }
 
     [[nodiscard]] Async<Observation> observe(NodeId node, std::stop_token) override
     {
@@ -125,6 +129,7 @@ public:
         if (!action) {
             return ready<OperationId>(fail(action.error()));
         }
+        m_hosts.noteWork();
         m_hosts.discoverer().outdate();
         if (action->command.isJob) {
             return m_jobs.start(action->node, target.node.value_or(action->node), action->command,
@@ -137,6 +142,7 @@ public:
     [[nodiscard]] Async<OperationStatus> follow(ActTarget, OperationId operation,
                                                 std::stop_token) override
     {
+        m_hosts.noteWork();
         const auto found = m_actions.find(operation.value);
         auto status =
             found != m_actions.end() && found->second.command.isJob
@@ -178,6 +184,7 @@ public:
                                                           StagingListener listener,
                                                           std::stop_token stop) override
     {
+        m_hosts.noteWork();
         return stageFiles(m_hosts, package, nodes, listener, stop);
     }
 
@@ -237,10 +244,12 @@ public:
 
     [[nodiscard]] Async<Lease> acquireLease(QString owner, QString note, std::stop_token) override
     {
+        m_hosts.noteWork();
         return m_leases.acquire(owner, note);
     }
     [[nodiscard]] Async<Lease> renewLease(QString owner, std::stop_token) override
     {
+        m_hosts.noteWork();
         return m_leases.renew(owner);
     }
     [[nodiscard]] Async<bool> releaseLease(QString owner, std::stop_token) override

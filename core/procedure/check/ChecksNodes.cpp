@@ -20,8 +20,8 @@ Findings eachNode(const CheckInput& in, const Text& good, Judge judge)
             continue;
         }
         if (!node.last) {
-            out.push_back(unknown((node.cannotBeAsked() ? Text::tr("%1 is in an unknown state")
-                                                        : Text::tr("%1 has not responded yet"))
+            out.push_back(unknown((node.isUnknown() ? Text::tr("%1 is in an unknown state")
+                                                    : Text::tr("%1 has not responded yet"))
                                       .arg(in.nameOf(node.id)),
                                   node.id));
         } else if (std::optional<Finding> finding = judge(node, node.last->self)) {

@@ -31,7 +31,7 @@ using detail::refuse;
 /// What to do about a node whose version is unknown.
 Text versionAdvice(const ClusterSnapshot& snapshot, const NodeRecord& node)
 {
-    if (node.cannotBeAsked()) {
+    if (node.isUnknown()) {
         return node.error->message;
     }
     if (traitsOf(snapshot.identity).hasListedHosts && !node.isInClusterFile()) {

@@ -386,11 +386,11 @@ Wait whyNoStatus(const RunState& state, const NodeId& node)
 {
     const NodeRecord* record = state.live.snapshot->node(node);
     // An earlier poll may have met the service in the middle of its restart.
-    if (record != nullptr && record->cannotBeAsked() && record->attemptedAt >= state.stageSince) {
+    if (record != nullptr && record->isUnknown() && record->attemptedAt >= state.stageSince) {
         return {QLatin1String("unknown:") + node.value,
                 Text::layout("%1: %2").arg(node.value, record->error->message)};
     }
-    return record != nullptr && (record->isReachable() || record->cannotBeAsked())
+    return record != nullptr && (record->isReachable() || record->isUnknown())
                ? Wait{kRefreshing, Text::tr("Refreshing the status of %1").arg(node.value)}
                : Wait{QLatin1String("silent:") + node.value,
                       Text::tr("%1 has not responded").arg(node.value)};

@@ -41,7 +41,7 @@ std::vector<NodeId> silentWithoutCause(const procedure::Plan& plan, const RunSta
         if (!isHeld(state, record.id) || isInService(state, record.id)) {
             continue;
         }
-        const bool isSilent = record.error && !record.cannotBeAsked()
+        const bool isSilent = record.error && !record.isUnknown()
                               && now - record.failingSince.value_or(now) >= kUnplannedSilence;
         if (std::ranges::count(state.watch.silent, record.id) > 0
             || (isSilent && !isSilenceExpected(plan, state, record))) {

@@ -33,8 +33,8 @@ QString kindText(const Need& need)
     case Need::Kind::Obligation: return QStringLiteral("left-to-undo");
     case Need::Kind::Other: break;
     }
-    if (need.id == kDroppedAlertsId) {
-        return kDroppedAlertsId;
+    if (need.id == kDroppedAlertsId || need.id == kOverloadNeed) {
+        return need.id;
     }
     return QLatin1String(isUndoneWork(need) ? "refused" : "other");
 }

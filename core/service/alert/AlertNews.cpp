@@ -43,7 +43,7 @@ bool isAlert(const Need& need)
     case Need::Kind::Updates:
     case Need::Kind::Access:
     case Need::Kind::Pool: return true;
-    case Need::Kind::Other: return isUndoneWork(need);
+    case Need::Kind::Other: return isUndoneWork(need) || need.id == kOverloadNeed;
     case Need::Kind::Obligation: break;
     }
     return false;
@@ -115,7 +115,7 @@ bool hasRecovered(const Need& need, const ClusterStatus& status)
     }
     case Need::Kind::Access:
         return status.nodesReachable > 0
-               && std::ranges::none_of(status.snapshot->nodes, &NodeRecord::cannotBeAsked);
+               && std::ranges::none_of(status.snapshot->nodes, &NodeRecord::isUnknown);
     case Need::Kind::Other: return false; // only the command's next run ends undone work
     case Need::Kind::Run:
     case Need::Kind::Obligation:

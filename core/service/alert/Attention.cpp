@@ -19,6 +19,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 
 namespace quorate::service {
 namespace {
@@ -26,6 +27,15 @@ namespace {
 /// An unreachable cluster may be down. Wait before reporting it: a laptop that wakes up has no
 /// network for a few seconds. Our own choice.
 constexpr Millis kSilenceMax = Seconds(60);
+/// An overloaded computer gets a round of polls through now and then, which ends no issue.
+constexpr Millis kOverloadEcho = Seconds(20);
+
+std::set<QString> idsOf(const std::vector<Need>& needs)
+{
+    std::set<QString> ids;
+    std::ranges::transform(needs, std::inserter(ids, ids.end()), &Need::id);
+    return ids;
+}
 
 /// When the run began to wait: the latest pause, or start or end of a step.
 std::optional<TimePoint> waitsSince(const run::RunView& view)
@@ -224,7 +234,7 @@ public:
             need.action = Text::tr("Review certificate…");
             need.target = QStringLiteral("trust");
         } else if (m_status.connection == ConnectionState::Disconnected && !m_isPlanned
-                   && std::ranges::none_of(m_status.snapshot->nodes, &NodeRecord::cannotBeAsked)
+                   && std::ranges::none_of(m_status.snapshot->nodes, &NodeRecord::isUnknown)
                    && m_status.assessment.state != quorum::ClusterState::Lost // has its own need
                    && countsAsProduction(m_status.identity.environment)) {
             const std::optional<TimePoint> heard = quorum::lastHeard(*m_status.snapshot);
@@ -394,9 +404,10 @@ Attention::Attention(ClusterRegistry& clusters, const RunService& runs, const Cl
     , m_clock(clock)
 {
     connect(&clusters, &ClusterRegistry::clustersChanged, this, &Attention::look);
-    connect(&clusters, &ClusterRegistry::statusChanged, this, &Attention::look);
+    connect(&clusters, &ClusterRegistry::statusChanged, this, &Attention::lookAt);
     connect(&runs, &RunService::runsChanged, this, &Attention::look);
-    connect(&runs, &RunService::runChanged, this, &Attention::look);
+    connect(&runs, &RunService::runChanged, this, &Attention::lookAtRun);
+    sortRuns();
 }
 
 void Attention::addSource(Source source)
@@ -413,70 +424,157 @@ std::vector<Need> Attention::needsOf(const ClusterId& cluster) const
     return list;
 }
 
-std::vector<Need> Attention::found() const
+void Attention::sortRuns()
 {
-    std::vector<Need> needs;
-    std::vector<RunSummaryPtr> runs = m_runs.runs();
-    // A scheduled run must not hide what the run before it has left.
-    std::erase_if(runs, [](const RunSummaryPtr& each) { return each->scheduledFor.has_value(); });
-    for (const ClusterId& id : m_clusters.clusters()) {
-        const ClusterService* service = m_clusters.service(id);
-        if (service == nullptr) {
-            continue;
+    m_runsOf.clear();
+    for (const RunSummaryPtr& run : m_runs.runs()) {
+        if (!run->scheduledFor) { // it must not hide what the run before it has left
+            m_runsOf[run->cluster.id].push_back(run);
         }
-        const StatusPtr status = service->status();
-        NeedsOfCluster of(*status, isOutByUs(*service, m_runs)
-                                       || isPlannedTrouble(*service, m_runs, m_clock.now()));
-        of.addQuorum();
-        of.addRuns(m_runs);
-        of.addOtherRuns();
-        of.addCutShort(service->cutShort());
-        of.addAccess(m_clock);
-        of.addObligations(runs);
-        of.addLeftOut(runs, m_runs.wasGivenUp(id));
-        of.addMixedVersions(runs, m_runs.wasGivenUp(id));
+    }
+}
+
+std::vector<Need> Attention::found(const ClusterId& id) const
+{
+    const auto addSources = [&](std::vector<Need>& needs) {
         for (const Source& source : m_sources) {
-            std::ranges::move(source(id), std::back_inserter(of.list));
+            std::ranges::move(source(id), std::back_inserter(needs));
         }
-        of.addUnresolved(needsOf(id));
-        std::ranges::move(of.list, std::back_inserter(needs));
+    };
+    if (id.isEmpty()) {
+        std::vector<Need> needs = overloadNeeds();
+        addSources(needs);
+        return needs;
     }
-    for (const Source& source : m_sources) {
-        std::ranges::move(source({}), std::back_inserter(needs));
+    const ClusterService* service = m_clusters.service(id);
+    if (service == nullptr) {
+        return {};
     }
+    const std::vector<RunSummaryPtr> none;
+    const std::vector<RunSummaryPtr>& runs = m_runsOf.contains(id) ? m_runsOf.at(id) : none;
+    const bool wasGivenUp = m_runs.wasGivenUp(id);
+    const StatusPtr status = service->status();
+    NeedsOfCluster of(*status, isOutByUs(*service, m_runs)
+                                   || isPlannedTrouble(*service, m_runs, m_clock.now()));
+    of.addQuorum();
+    of.addRuns(m_runs);
+    of.addOtherRuns();
+    of.addCutShort(service->cutShort());
+    of.addAccess(m_clock);
+    of.addObligations(runs);
+    of.addLeftOut(runs, wasGivenUp);
+    of.addMixedVersions(runs, wasGivenUp);
+    addSources(of.list);
+    of.addUnresolved(needsOf(id));
+    return std::move(of.list);
+}
+
+void Attention::noteOverload(const ClusterId& id)
+{
+    const ClusterService* service = m_clusters.service(id);
+    if (service == nullptr) {
+        return;
+    }
+    const StatusPtr status = service->status();
+    const std::vector<NodeRecord>& nodes = status->snapshot->nodes;
+    if (const auto node = std::ranges::find_if(nodes, &NodeRecord::hasMetOverload);
+        node != nodes.end()) {
+        m_overload = node->error;
+        m_overloadAt = m_clock.now();
+    }
+}
+
+std::vector<Need> Attention::overloadNeeds() const
+{
+    // During a stall, nothing can have shown that the overload is over.
+    if (!m_overload
+        || (m_clock.now() - m_overloadAt > kOverloadEcho
+            && !(m_clock.isOverloaded() && idsOf(m_needs).contains(kOverloadNeed)))) {
+        return {};
+    }
+    return {{.id = kOverloadNeed,
+             .clusterName = QStringLiteral("Quorate"),
+             .severity = Severity::Error,
+             .title = m_overload->message,
+             .text = Text::sentences({Text::tr("The state of some clusters is unknown, and an "
+                                               "outage may go unnoticed"),
+                                      m_overload->cure}),
+             .action = Text::tr("Show all clusters"),
+             .target = QStringLiteral("home")}};
+}
+
+bool Attention::renew(const ClusterId& id)
+{
+    noteOverload(id);
+    std::vector<Need> needs = found(id);
+    std::vector<Need>& before = m_found[id];
+    for (Need& need : needs) {
+        const auto known = std::ranges::find(before, need.id, &Need::id);
+        if (!need.since) {
+            need.since = known != before.end() ? known->since : m_clock.now();
+        }
+    }
+    return std::exchange(before, needs) != needs;
+}
+
+void Attention::look()
+{
+    sortRuns();
+    for (const ClusterId& id : m_clusters.clusters()) {
+        renew(id);
+    }
+    renew({});
+    publish();
+}
+
+void Attention::lookAt(const ClusterId& cluster)
+{
+    const bool hasChanged = renew(cluster);
+    if (renew({}) || hasChanged) {
+        publish();
+    }
+}
+
+void Attention::lookAtRun(const RunId& id)
+{
+    sortRuns();
+    for (const auto& [cluster, runs] : m_runsOf) {
+        if (std::ranges::count(runs, id, &run::RunSummary::id) > 0) {
+            lookAt(ClusterId(cluster)); // a copy, because a slot may sort the runs again
+            return;
+        }
+    }
+    look();
+}
+
+void Attention::publish()
+{
+    std::vector<ClusterId> order = m_clusters.clusters();
+    order.emplace_back();
+    std::map<ClusterId, std::vector<Need>> remaining; // without the removed clusters
+    std::vector<Need> needs;
+    for (const ClusterId& id : order) {
+        std::ranges::copy(remaining[id] = std::move(m_found[id]), std::back_inserter(needs));
+    }
+    m_found = std::move(remaining);
     std::ranges::stable_sort(needs, std::ranges::greater(), &Need::severity);
     // Simulated usage never stands above anything else.
     std::ranges::stable_partition(needs, [this](const Need& need) {
         return need.kind != Need::Kind::Pool
                || !m_clusters.service(need.cluster)->status()->practice;
     });
-    return needs;
-}
-
-void Attention::look()
-{
-    std::vector<Need> needs = found();
-    std::map<QString, TimePoint> since;
-    for (Need& need : needs) {
-        const auto before = m_since.find(need.id);
-        since[need.id] = need.since                ? *need.since
-                         : before != m_since.end() ? before->second
-                                                   : m_clock.now();
-        need.since = since[need.id];
-    }
-    const std::map<QString, TimePoint> old = std::exchange(m_since, std::move(since));
     if (needs == m_needs) {
         return;
     }
-    m_needs = std::move(needs);
+    const std::set<QString> old = idsOf(std::exchange(m_needs, needs));
+    const std::set<QString> present = idsOf(needs);
     Q_EMIT changed();
-    for (const auto& [id, at] : old) {
-        if (!m_since.contains(id)) {
+    for (const QString& id : old) {
+        if (!present.contains(id)) {
             Q_EMIT settled(id);
         }
     }
-    const std::vector<Need> now = m_needs; // a copy: slots may change the list
-    for (const Need& need : now) {
+    for (const Need& need : needs) { // not the member, which slots may change
         if (!old.contains(need.id)) {
             Q_EMIT arose(need);
         }

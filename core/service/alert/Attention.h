@@ -36,6 +36,9 @@ struct Need {
     bool operator==(const Need&) const = default;
 };
 
+/// The id of the one need that says that this computer is too busy.
+inline constexpr QLatin1String kOverloadNeed("overloaded");
+
 /// An item about a run, which leads to its page. %1 in `title` is the run's title.
 [[nodiscard]] Need runNeed(const run::RunSummary& run, const Text& title, const Text& text);
 /// `stop` is the run's `attention`, or what run::attentionNow makes of it.
@@ -59,6 +62,8 @@ public:
     [[nodiscard]] std::vector<Need> needsOf(const ClusterId& cluster) const;
     /// Rebuilds the list. Call it when a source has new data.
     void look();
+    /// The same for one cluster, which costs no more with many clusters.
+    void lookAt(const ClusterId& cluster);
 
 Q_SIGNALS:
     void changed();
@@ -66,14 +71,24 @@ Q_SIGNALS:
     void settled(const QString& id);                ///< the need is gone
 
 private:
-    [[nodiscard]] std::vector<Need> found() const;
+    void sortRuns();
+    void lookAtRun(const RunId& id);
+    /// True if the needs of the cluster have changed. An empty id means those of no cluster.
+    bool renew(const ClusterId& id);
+    [[nodiscard]] std::vector<Need> found(const ClusterId& id) const;
+    void noteOverload(const ClusterId& id);
+    [[nodiscard]] std::vector<Need> overloadNeeds() const;
+    void publish();
 
     ClusterRegistry& m_clusters;
     const RunService& m_runs;
     const Clock& m_clock;
     std::vector<Source> m_sources;
     std::vector<Need> m_needs;
-    std::map<QString, TimePoint> m_since; ///< by id
+    std::map<ClusterId, std::vector<Need>> m_found;           ///< the parts of `m_needs`
+    std::map<ClusterId, std::vector<RunSummaryPtr>> m_runsOf; ///< newest first
+    std::optional<Error> m_overload; ///< why the state of a cluster has been unknown
+    TimePoint m_overloadAt{};
 };
 
 } // namespace quorate::service

@@ -10,6 +10,8 @@ namespace {
 
 /// Hosts come back one by one, and the last of them is no new problem. See docs/limits.md.
 constexpr Millis kRecoveryGrace = Seconds(60);
+/// Longer than a single stall keeps its need.
+constexpr Millis kOverloadDelay = Seconds(30);
 
 /// While such a need lasts, those about single nodes do not arise.
 bool hidesNodeNeeds(const Need& need)
@@ -42,6 +44,9 @@ bool DueAlerts::isDue(const Need& need, const Clock& clock) const
     if ((need.kind == Need::Kind::Node || need.kind == Need::Kind::Access)
         && m_recoversSince.contains(need.cluster)) {
         return false;
+    }
+    if (need.id == kOverloadNeed) { // an overload has gaps, so these must not restart the delay
+        return clock.now() - need.since.value_or(clock.now()) >= kOverloadDelay;
     }
     const Millis delay = alertDelay(need);
     if (delay == Millis(0)) {

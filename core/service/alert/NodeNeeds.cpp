@@ -103,7 +103,7 @@ std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timelin
     }
     for (const quorum::VoterVerdict& verdict : assessment.verdicts) {
         const NodeRecord* node = status.snapshot->node(verdict.node);
-        if (!verdict.isCounted || (node != nullptr && node->cannotBeAsked())) {
+        if (!verdict.isCounted || (node != nullptr && node->isUnknown())) {
             continue;
         }
         if (node != nullptr && node->isReachable()

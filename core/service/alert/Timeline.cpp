@@ -92,6 +92,13 @@ const Outage* Timeline::outageOf(const ClusterId& cluster, const NodeId& node) c
     return found == m_known.end() || !found->second.outage ? nullptr : &*found->second.outage;
 }
 
+Timeline::KnownRange Timeline::knownOf(const ClusterId& cluster) const
+{
+    const auto first = m_known.lower_bound({cluster, {}});
+    return {first, std::find_if(first, m_known.end(),
+                                [&](const auto& entry) { return entry.first.first != cluster; })};
+}
+
 void Timeline::dropRemovedClusters()
 {
     const auto isRemoved = [clusters = m_clusters.clusters()](const ClusterId& id) {
@@ -207,8 +214,8 @@ void Timeline::seeNonVoters(const ClusterStatus& status)
         see({id, each.id}, each.name, {},
             {states::kDown, witnesses(*status.snapshot, each.id, PeerState::Down)});
     }
-    for (const auto& [key, known] : m_known) {
-        if (key.first == id && known.outage && !key.second.isEmpty()
+    for (const auto& [key, known] : knownOf(id)) {
+        if (known.outage && !key.second.isEmpty()
             && status.assessment.verdictOf(key.second) == nullptr
             && std::ranges::count(down, key.second, &quorum::Learner::id) == 0) {
             see(key, QString(known.outage->name), {}, {states::kNoVoter, console()});
@@ -255,7 +262,10 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
         }
     }
     // Orders are not stored. After a restart, an ended run's outage must not stay planned forever.
-    for (const RunSummaryPtr& ended : m_runs.runs()) {
+    const bool isAnyPlanned = std::ranges::any_of(knownOf(id), [](const auto& entry) {
+        return entry.second.outage && !entry.second.outage->plannedBy.isEmpty();
+    });
+    for (const RunSummaryPtr& ended : isAnyPlanned ? m_runs.runs() : std::vector<RunSummaryPtr>()) {
         const Outage* outage = ended->cluster.id == id && ended->endedAt && ended->nodeOut
                                    ? outageOf(id, *ended->nodeOut)
                                    : nullptr;
@@ -469,7 +479,7 @@ std::optional<Timeline::Seen> Timeline::seenOf(const ClusterSnapshot& snapshot,
     case VoterReason::CannotReach:
     case VoterReason::Stale: break;
     }
-    if (record != nullptr && record->cannotBeAsked()) {
+    if (record != nullptr && record->isUnknown()) {
         return Seen{states::kUnknown,
                     Text::layout("%1: %2").arg(console(), record->error->message)};
     }
@@ -492,7 +502,7 @@ std::optional<Timeline::Seen> Timeline::seenOf(const ClusterStatus& status)
                     console()};
     case quorum::ClusterState::Unknown: break;
     }
-    if (std::ranges::any_of(status.snapshot->nodes, &NodeRecord::cannotBeAsked)) {
+    if (std::ranges::any_of(status.snapshot->nodes, &NodeRecord::isUnknown)) {
         return Seen{states::kUnknown, console()};
     }
     return status.connection == ConnectionState::Disconnected

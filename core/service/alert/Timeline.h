@@ -6,6 +6,7 @@
 #include "core/service/run/RunService.h"
 
 #include <map>
+#include <ranges>
 
 namespace quorate::service {
 
@@ -70,6 +71,8 @@ private:
         TimePoint seenAt{};
         bool wasMissing = false; ///< a status since then had no leader that serves
     };
+    using KnownRange = std::ranges::subrange<std::map<Key, Known>::const_iterator>;
+    [[nodiscard]] KnownRange knownOf(const ClusterId& cluster) const;
     void seeCluster(const ClusterService& service);
     void seeLeader(const ClusterStatus& status);
     void dropRemovedClusters(); ///< as the store does

@@ -374,6 +374,7 @@ void ClusterLink::makePolls()
         limits.first = kFirstAnswerOverSsh;
         limits.rests = true;
         limits.isAtWork = m_isAtWork;
+        limits.crowd = &m_context.hostsInForeground;
     }
     m_polls =
         std::make_unique<NodePolls>(m_platform, *m_context.clock, m_profile.file.nodes, limits);

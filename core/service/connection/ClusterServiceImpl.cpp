@@ -92,7 +92,8 @@ ClusterServiceImpl::ClusterServiceImpl(Context& context, store::ClusterProfile p
     m_leaseTimer.setTimerType(Qt::VeryCoarseTimer);
     connect(&m_publishSoon, &QTimer::timeout, this, &ClusterServiceImpl::publish);
     connect(&m_tick, &QTimer::timeout, this, [this] {
-        if (!m_link.polls()->isAnswerNear()) { // a response triggers a publish anyway
+        // A response triggers a publish anyway, if this computer gets round to it.
+        if (!m_link.polls()->isAnswerNear() || m_context.clock->isOverloaded()) {
             publish();
         }
     });
@@ -224,9 +225,9 @@ void ClusterServiceImpl::publish()
         explainMembers(status->assessment, activeChange()->title);
     }
     preferReadyOwner(*status);
-    status->nodesReachable = static_cast<int>(
-        std::ranges::count_if(m_link.polls()->records(), &NodeRecord::isReachable));
-    status->connectionError = worstError();
+    status->nodesReachable =
+        static_cast<int>(std::ranges::count_if(status->snapshot->nodes, &NodeRecord::isReachable));
+    status->connectionError = worstError(*status->snapshot);
     status->connection = connectionOf(*status);
     status->unseenSince = quorum::lastHeard(*status->snapshot).value_or(m_link.polledSince());
     if (isSignInStuck(*status)) {
@@ -264,7 +265,7 @@ SnapshotPtr ClusterServiceImpl::makeSnapshot(TimePoint now) const
                                        .value_or(definition->rules);
         snapshot->identity.definitionSha256 = definition->sha256;
     }
-    snapshot->nodes = m_link.polls()->records();
+    snapshot->nodes = m_link.polls()->shownRecords();
     snapshot->takenAt = now;
     addUnlistedMembers(*snapshot);
     return snapshot;
@@ -285,8 +286,10 @@ ConnectionState ClusterServiceImpl::connectionOf(const ClusterStatus& status) co
     if (status.connectionError && status.connectionError->kind == ErrorKind::Unauthorized) {
         return ConnectionState::NeedsPassword;
     }
-    return m_link.polls()->isEveryNodeTried() ? ConnectionState::Disconnected
-                                              : ConnectionState::Connecting;
+    const bool isSettled =
+        m_link.polls()->isEveryNodeTried()
+        || std::ranges::any_of(status.snapshot->nodes, &NodeRecord::hasMetOverload);
+    return isSettled ? ConnectionState::Disconnected : ConnectionState::Connecting;
 }
 
 /// A poll has no timeout while it waits for a person, so no error would say that nothing is seen.
@@ -297,18 +300,19 @@ bool ClusterServiceImpl::isSignInStuck(const ClusterStatus& status) const
     if (hasFailed || !(m_link.isLookingForAccount() || m_link.platform().isSigningIn())) {
         return false;
     }
-    const TimePoint heard =
-        std::max(status.unseenSince.value_or(status.assessedAt), m_context.clock->awakeSince());
-    return status.assessedAt - heard > kSignInWaitMax;
+    const TimePoint heard = std::max({status.unseenSince.value_or(status.assessedAt),
+                                      m_context.clock->awakeSince(), m_link.polls()->delayedAt()});
+    return status.assessedAt - heard > kSignInWaitMax
+           && !m_context.clock->wasOverloadedSince(status.assessedAt - kSignInWaitMax);
 }
 
-std::optional<Error> ClusterServiceImpl::worstError() const
+std::optional<Error> ClusterServiceImpl::worstError(const ClusterSnapshot& snapshot) const
 {
     const auto rank = [](const Error& error) {
         return error.kind == ErrorKind::Tls ? 0 : error.kind == ErrorKind::Unauthorized ? 1 : 2;
     };
     std::optional<Error> worst;
-    for (const NodeRecord& record : m_link.polls()->records()) {
+    for (const NodeRecord& record : snapshot.nodes) {
         if (record.error && (!worst || rank(*record.error) < rank(*worst))) {
             worst = record.error;
         }

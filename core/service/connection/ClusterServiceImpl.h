@@ -107,7 +107,7 @@ private:
     [[nodiscard]] SnapshotPtr makeSnapshot(TimePoint now) const;
     [[nodiscard]] ConnectionState connectionOf(const ClusterStatus& status) const;
     [[nodiscard]] bool isSignInStuck(const ClusterStatus& status) const;
-    [[nodiscard]] std::optional<Error> worstError() const;
+    [[nodiscard]] std::optional<Error> worstError(const ClusterSnapshot& snapshot) const;
     void keepHistory(const ClusterStatus& status);
 
     Context& m_context;

@@ -4,6 +4,7 @@
 #include "core/base/Log.h"
 #include "core/domain/ClusterSize.h"
 #include "core/platform/PollRest.h"
+#include "core/quorum/Quorum.h"
 
 #include <algorithm>
 
@@ -62,6 +63,7 @@ NodePolls::NodePolls(platform::Platform& platform, const Clock& clock,
     , m_clock(clock)
     , m_limits(std::move(limits))
     , m_awakeSince(clock.awakeSince())
+    , m_createdAt(clock.now())
     , m_polls(nodes.size())
 {
     for (std::size_t index = 0; index < nodes.size(); ++index) {
@@ -83,6 +85,7 @@ NodePolls::NodePolls(platform::Platform& platform, const Clock& clock,
         poll.limit->setSingleShot(true);
         connect(poll.limit, &QTimer::timeout, this, [this, index] { onPartOver(index); });
     }
+    joinCrowd(true);
     m_beat.setInterval(std::max(m_limits.foreground, routinePollInterval(nodes.size()) / 2));
     m_beat.setTimerType(interval() >= kWakeTogether ? Qt::VeryCoarseTimer : Qt::PreciseTimer);
     connect(&m_beat, &QTimer::timeout, this, &NodePolls::beat);
@@ -93,6 +96,9 @@ NodePolls::NodePolls(platform::Platform& platform, const Clock& clock,
 
 NodePolls::~NodePolls()
 {
+    if (m_foreground) {
+        joinCrowd(false);
+    }
     for (Poll& poll : m_polls) {
         poll.stop.request_stop();
     }
@@ -118,6 +124,7 @@ void NodePolls::setForeground(bool foreground)
         return;
     }
     m_foreground = foreground;
+    joinCrowd(foreground);
     if (!m_started) {
         return;
     }
@@ -126,6 +133,30 @@ void NodePolls::setForeground(bool foreground)
             scheduleNext(index);
         }
     }
+}
+
+void NodePolls::joinCrowd(bool joins)
+{
+    if (std::size_t* crowd = m_limits.crowd) {
+        *crowd = joins ? *crowd + m_polls.size() : *crowd - m_polls.size();
+    }
+}
+
+std::vector<NodeRecord> NodePolls::shownRecords() const
+{
+    std::vector<NodeRecord> shown = m_records;
+    if (!m_clock.isOverloaded()) {
+        return shown;
+    }
+    const Millis freshFor = quorum::Policy{}.freshnessMax;
+    for (NodeRecord& record : shown) {
+        const TimePoint staleAt = (record.last ? record.heardAt() : m_createdAt) + freshFor;
+        if (!record.error && m_clock.now() > staleAt) {
+            record.error = overloadError();
+            record.failingSince = staleAt;
+        }
+    }
+    return shown;
 }
 
 bool NodePolls::isEveryNodeTried() const
@@ -206,6 +237,12 @@ Millis NodePolls::interval() const
     return m_foreground ? m_limits.foreground : m_limits.background;
 }
 
+Millis NodePolls::intervalInCrowd() const
+{
+    const bool hasCompany = m_limits.crowd != nullptr && *m_limits.crowd > m_polls.size();
+    return hasCompany ? std::max(interval(), routinePollInterval(*m_limits.crowd)) : interval();
+}
+
 void NodePolls::ask(std::size_t index)
 {
     Poll& poll = m_polls[index];
@@ -217,6 +254,7 @@ void NodePolls::ask(std::size_t index)
     poll.signedInLate = false;
     poll.isAdopted = false;
     poll.resting.reset();
+    poll.fairness.start(m_clock);
     startLimit(poll);
     deliver(m_platform.observe(m_records[index].id, poll.stop.get_token()), this,
             [this, index, generation](Result<Observation> answer) {
@@ -267,7 +305,7 @@ void NodePolls::startPart(Poll& poll)
 }
 
 /// Our own delays do not count against the node. Its timeout starts once we can send the request,
-/// and excludes time in which this process was stalled.
+/// and excludes time in which this process was stalled, or the poll waited for its turn.
 void NodePolls::onPartOver(std::size_t index)
 {
     Poll& poll = m_polls[index];
@@ -276,7 +314,11 @@ void NodePolls::onPartOver(std::size_t index)
     }
     const Millis part = limitOf(poll) / kLimitParts;
     const bool stoodStill = m_clock.now() - poll.partSince > part + part / 2;
-    if (stoodStill || --poll.partsLeft > 0) {
+    const bool isDelayed = stoodStill || m_platform.isQueued(m_records[index].id);
+    if (isDelayed) {
+        m_delayedAt = m_clock.now();
+    }
+    if (isDelayed || --poll.partsLeft > 0) {
         startPart(poll);
         return;
     }
@@ -285,8 +327,15 @@ void NodePolls::onPartOver(std::size_t index)
         startLimit(poll);
         return;
     }
+    const FairTimeout::Outcome outcome = poll.fairness.judge(m_clock);
+    if (outcome == FairTimeout::Outcome::WaitAgain) {
+        startLimit(poll);
+        return;
+    }
     std::stop_source stop = poll.stop;
-    apply(index, fail(noAnswerError(m_records[index], limitOf(poll))));
+    apply(index, fail(outcome == FairTimeout::Outcome::Overloaded
+                          ? overloadError()
+                          : noAnswerError(m_records[index], limitOf(poll))));
     stop.request_stop();
 }
 
@@ -308,7 +357,9 @@ void NodePolls::apply(std::size_t index, Result<Observation> answer)
         record.error.reset();
         record.failingSince.reset();
     } else {
-        if (!record.error || record.error->code != answer.error().code) {
+        // The clock has logged an overload once, for all nodes.
+        if ((!record.error || record.error->code != answer.error().code)
+            && answer.error() != overloadError()) {
             log::failure(answer.error().withContext(record.name));
         }
         record.error = std::move(answer).error();
@@ -345,7 +396,8 @@ void NodePolls::scheduleNext(std::size_t index)
         }
         return;
     }
-    poll.dueAt = now + std::clamp(interval() - since, Millis(0), interval());
+    const Millis every = m_records[index].isReachable() ? interval() : intervalInCrowd();
+    poll.dueAt = now + std::clamp(every - since, Millis(0), every);
     if (poll.isAdopted && isLargeCluster(m_polls.size())) { // the other poller takes its time
         poll.dueAt = now + routinePollInterval(m_polls.size()) + m_limits.background / 2;
     } else if (m_records[index].isReachable()) {
@@ -372,7 +424,7 @@ Millis NodePolls::calmInterval() const
     if (m_limits.isAtWork && m_limits.isAtWork()) {
         return m_limits.foreground;
     }
-    Millis longest = interval();
+    Millis longest = intervalInCrowd();
     for (const Poll& poll : m_polls) {
         if (poll.resting) {
             longest = std::max(longest, poll.resting->cost * kIntervalPerCost);

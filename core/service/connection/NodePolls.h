@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/Async.h"
-#include "core/base/Clock.h"
+#include "core/base/Overload.h"
 #include "core/domain/ClusterFile.h"
 #include "core/domain/ClusterSnapshot.h"
 #include "core/platform/Platform.h"
@@ -38,6 +38,9 @@ public:
         Millis namedAfter = Seconds(2);   ///< delay before `waiting`
         bool rests = false;               ///< see platform::restAfterPoll
         std::function<bool()> isAtWork{}; ///< while true, pulses do not replace polls
+        /// Counts the nodes that the whole program polls in the foreground. Many small clusters
+        /// are polled no more often than one large one.
+        std::size_t* crowd = nullptr;
     };
 
     NodePolls(platform::Platform& platform, const Clock& clock,
@@ -47,6 +50,10 @@ public:
     void start();
     void setForeground(bool foreground);
     [[nodiscard]] const std::vector<NodeRecord>& records() const { return m_records; }
+    /// The same, but while this computer is overloaded, a response that is overdue has that error.
+    [[nodiscard]] std::vector<NodeRecord> shownRecords() const;
+    /// When a poll last waited for this computer.
+    [[nodiscard]] TimePoint delayedAt() const { return m_delayedAt; }
     [[nodiscard]] bool isEveryNodeTried() const;
     [[nodiscard]] bool isAnyReachable() const;
     [[nodiscard]] bool isAnyUnderWay() const;
@@ -75,6 +82,7 @@ private:
         QTimer* limit = nullptr; ///< times one part of the response timeout
         int partsLeft = 0;
         TimePoint partSince{};
+        FairTimeout fairness{};
         bool isAdopted = false;
         bool signedInLate = false; ///< sign-in was still in progress at the last timeout
         std::optional<platform::PollBaseline> resting{};
@@ -101,6 +109,8 @@ private:
     void takePulse(std::size_t index);
     void answerWaiters();
     [[nodiscard]] Millis interval() const;
+    [[nodiscard]] Millis intervalInCrowd() const;
+    void joinCrowd(bool joins);
     [[nodiscard]] TimePoint dueTogether(std::size_t index, TimePoint now, TimePoint latest) const;
 
     platform::Platform& m_platform;
@@ -110,7 +120,9 @@ private:
     bool m_started = false;
     bool m_isWaitNamed = false;
     TimePoint m_awakeSince;
+    TimePoint m_createdAt;
     TimePoint m_changedAt{};
+    TimePoint m_delayedAt{};
     QTimer m_beat;
     std::vector<NodeRecord> m_records;
     std::vector<Poll> m_polls; ///< parallel to m_records

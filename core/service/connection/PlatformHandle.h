@@ -43,6 +43,10 @@ public:
     }
     [[nodiscard]] Async<bool> prepare(std::stop_token stop) override;
     [[nodiscard]] bool isSigningIn() const override { return m_inner && m_inner->isSigningIn(); }
+    [[nodiscard]] bool isQueued(const NodeId& node) const override
+    {
+        return m_inner && m_inner->isQueued(node);
+    }
     [[nodiscard]] Async<std::vector<ClusterFileNode>> findNodes(std::stop_token stop) override;
     [[nodiscard]] Async<Observation> observe(NodeId node, std::stop_token stop) override;
     [[nodiscard]] Async<OperationId>

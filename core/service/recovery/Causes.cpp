@@ -80,6 +80,9 @@ bool isCutFromPeer(const NodeRecord& node, const ClusterSnapshot& snapshot)
 
 void noteNode(const NodeRecord& node, const ClusterSnapshot& snapshot, Causes& found)
 {
+    if (node.hasMetOverload()) { // nothing is known to be wrong with the node
+        return;
+    }
     if (node.error
         && (node.error->kind == ErrorKind::Transport || node.error->kind == ErrorKind::Timeout)) {
         noteCause(found, causes::kUnreachable, node.id);

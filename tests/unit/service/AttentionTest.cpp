@@ -2,12 +2,15 @@
 // A node that a run took out and nobody brought back needs a person.
 #include "core/service/alert/Attention.h"
 
+#include "core/base/Overload.h"
 #include "core/service/alert/AlertNews.h"
+#include "core/service/alert/DueAlerts.h"
 #include "core/service/alert/NodeNeeds.h"
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/support/Test.h"
 
 #include <algorithm>
+#include <set>
 
 namespace quorate::service {
 namespace {
@@ -101,6 +104,74 @@ TEST_F(LeftOut, AlsoByARunThatCouldNotBeReadAndWasGivenUp)
     runs.givenUp = true;
     showNode(NodeState::Drained, true);
     EXPECT_NE(need(), nullptr);
+}
+
+class ThreeClusters : public testing::Test {
+protected:
+    ThreeClusters()
+    {
+        attention.addSource([this](const ClusterId& id) {
+            asked.insert(id);
+            const ClusterService* cluster = clusters.service(id);
+            return cluster != nullptr ? nodeNeeds(*cluster->status(), timeline, clock.now())
+                                      : std::vector<Need>();
+        });
+    }
+    /// All publish their status every 2 s, with this error on each node. Returns the alerts.
+    std::vector<Need> watchFor(Millis time, const std::optional<Error>& error)
+    {
+        for (const TimePoint end = clock.now() + time; clock.now() < end;) {
+            clock.advance(Seconds(2));
+            for (int index = 0; index < 3; ++index) {
+                ClusterStatus status = *clusters.at(index).status();
+                auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+                for (NodeRecord& record : snapshot->nodes) {
+                    record.error = error;
+                    record.last->observedAt = error ? record.last->observedAt : clock.now();
+                }
+                status.snapshot = snapshot;
+                status.assessment = quorum::assess(*snapshot, clock.now());
+                status.connection =
+                    error ? ConnectionState::Disconnected : ConnectionState::Connected;
+                clusters.at(index).setStatus(status);
+            }
+        }
+        return due.among(attention.needs(), clock);
+    }
+
+    ManualClock clock{fixtures::sceneTime()};
+    fixtures::FixtureRegistry clusters{
+        {fixtures::gatewayProd(), fixtures::hostAccess(), fixtures::shopKube()}};
+    fixtures::FixtureRunService runs;
+    Timeline timeline{clusters, runs, clock, {}};
+    Attention attention{clusters, runs, clock};
+    DueAlerts due;
+    std::set<ClusterId> asked;
+};
+
+TEST_F(ThreeClusters, AStatusOfOneCostsNoLookAtTheOthers)
+{
+    asked.clear();
+    clusters.at(0).setStatus(fixtures::gatewayProdLost());
+    const ClusterId lost = clusters.at(0).status()->identity.id;
+    EXPECT_EQ(asked, (std::set{ClusterId(), lost}));
+    EXPECT_EQ(attention.needs().at(0).cluster, lost);
+    const std::vector<Need> needs = attention.needs();
+    attention.look();
+    EXPECT_EQ(attention.needs(), needs);
+}
+
+TEST_F(ThreeClusters, AnOverloadIsOneAlertOnceItLastsAndNoOutage)
+{
+    EXPECT_THAT(watchFor(Seconds(2), overloadError()), testing::IsEmpty());
+    EXPECT_THAT(watchFor(Seconds(30), std::nullopt), testing::IsEmpty());
+    const std::vector<Need> alerts = watchFor(Seconds(120), overloadError());
+    ASSERT_EQ(alerts.size(), 1U);
+    EXPECT_EQ(alerts.front().title, overloadError().message);
+    EXPECT_EQ(attention.needs(), alerts);
+    EXPECT_EQ(timeline.outageOf(clusters.clusters().front(), {})->state, text("unknown"));
+    EXPECT_EQ(watchFor(Seconds(10), std::nullopt), alerts) << "it may only be a pause";
+    EXPECT_THAT(watchFor(Seconds(20), std::nullopt), testing::IsEmpty());
 }
 
 TEST(CannotAsk, IsUnknownInTheHistoryAndTheAlerts)

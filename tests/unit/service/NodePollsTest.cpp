@@ -24,8 +24,10 @@ public:
     std::map<QString, int> silences; ///< how many questions more a node does not answer
     std::map<QString, std::vector<TimePoint>> asked;
     bool signingIn = false;
+    mutable int timesQueued = 0; ///< how many times more it says that a poll waits for its turn
 
     bool isSigningIn() const override { return signingIn; }
+    bool isQueued(const NodeId&) const override { return timesQueued-- > 0; }
     void answerAll()
     {
         for (const auto& unanswered : std::exchange(m_unanswered, {})) {
@@ -148,6 +150,37 @@ TEST_F(Polls, ReportASilentNodeAfterOneTimeout)
     EXPECT_FALSE(once.records()[1].isReachable());
     EXPECT_EQ(once.records()[1].failingSince, manual.now());
     EXPECT_LE(NodePolls::Limits().answer, Seconds(3));
+}
+
+TEST_F(Polls, DoNotCountTheTimeOfWaitingForTheirTurn)
+{
+    const ManualClock manual;
+    NodePolls once(platform, manual, {nodes().front()},
+                   {.foreground = Seconds(60), .answer = Millis(5)});
+    platform.silences[text("node-1")] = 1;
+    platform.timesQueued = 20;
+    ASSERT_TRUE(test::waitFor(once.pollAll()));
+    EXPECT_EQ(platform.timesQueued, -5) << "the five parts of the timeout follow the wait";
+}
+
+TEST_F(Polls, BlameThisComputerForATimeoutOnlyIfItStaysOverloaded)
+{
+    ManualClock manual;
+    NodePolls once(platform, manual, {nodes().front()},
+                   {.foreground = Seconds(60), .answer = Millis(5)});
+    platform.silences[text("node-1")] = 2;
+    const auto afterOneStall = once.pollAll();
+    manual.noteOverload();
+    ASSERT_TRUE(test::waitFor(afterOneStall));
+    EXPECT_EQ(once.records()[0].error.value_or(Error{}).code, text("no-answer"));
+    EXPECT_EQ(platform.timesQueued, -10) << "the node has had its timeout again";
+
+    const auto starved = once.pollAll();
+    manual.set(manual.now() + Seconds(1));
+    manual.noteOverload();
+    manual.set(manual.now() - Seconds(1)); // so the overload lies in every period
+    ASSERT_TRUE(test::waitFor(starved));
+    EXPECT_TRUE(once.records()[0].hasMetOverload());
 }
 
 /// Whoever asks how the cluster stands after a sleep hears nothing of before it.

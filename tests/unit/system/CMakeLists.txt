@@ -11,6 +11,7 @@ quorate_test(NAME system_unit IN platform_tests LABEL unit TIMEOUT 1200
     JqTest.cpp
     LibraryTest.cpp
     LoginTest.cpp
+    ManyClustersTest.cpp
     ManyHostsTest.cpp
     PreflightTest.cpp
     RecordingTest.cpp

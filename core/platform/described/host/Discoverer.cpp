@@ -45,7 +45,7 @@ QJsonObject withoutTransientKind(const systems::Definition& definition, QJsonObj
 Discoverer::Discoverer(Hosts& hosts, const PlatformRequest& request)
     : m_hosts(hosts)
     , m_request(request)
-    , m_jq(hosts.definition())
+    , m_jq(hosts.definition(), hosts.jq())
     , m_throttle(kDiscoveriesAtOnceMax)
 {
     const systems::Definition& definition = *hosts.definition();
@@ -167,7 +167,9 @@ Async<Discovered> Discoverer::examine(NodeId node)
     if (m_known[node].waiting.size() > 1) {
         return out;
     }
-    const auto examined = m_throttle.run<Discovered>([this, node] { return askHost(node); });
+    const auto examined = m_throttle.run<Discovered>([this, node] {
+        return m_hosts.inTurn<Discovered>(&m_jq, [this, node] { return askHost(node); });
+    });
     deliver(examined, &m_jq, [this, node](const Result<Discovered>& result) {
         const auto callers = std::exchange(m_known[node].waiting, {});
         endWaitForKinds();

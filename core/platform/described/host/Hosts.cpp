@@ -15,6 +15,7 @@ namespace quorate::platform::described {
 namespace {
 
 constexpr qint64 kScriptBytesMax = 64LL * 1024;
+constexpr std::size_t kProgramPollsMax = 48; ///< at once, including discoveries
 
 Result<Answer> answerOfCommand(const Result<ssh::Output>& output)
 {
@@ -34,7 +35,9 @@ QByteArray nodeScript(const char* name)
 Connections::Connections(const Surroundings& around)
     : QObject(around.root)
     , m_around(around)
-    , m_prompts(around.prompter, nullptr, around.sayWaiting)
+    , m_prompts(around.prompter, nullptr, around.sayWaiting, around.clock)
+    , m_polls(kProgramPollsMax, around.clock)
+    , m_jq(std::make_shared<systems::JqHelpers>(around.clock))
 {}
 
 std::shared_ptr<ssh::Shell> Connections::shell(const ssh::Login& login)
@@ -109,6 +112,24 @@ bool Hosts::isConnecting() const
            || m_secrets->isAsking() || m_discoverer->isBusy()
            || std::ranges::any_of(m_shells,
                                   [](const auto& entry) { return entry.second->isConnecting(); });
+}
+
+bool Hosts::isQueued(const NodeId& node) const
+{
+    const auto found = m_shells.find(node);
+    return found != m_shells.end() && found->second->isQueued();
+}
+
+void Hosts::noteWork()
+{
+    m_connections.polls().prefer(clusterKey());
+    m_connections.prompts().places().prefer(clusterKey());
+}
+
+QString Hosts::clusterKey() const
+{
+    return file().nodes.empty() ? QString()
+                                : file().sshConfig + file().nodes.front().address.toString();
 }
 
 systems::Findings Hosts::findings(const NodeId& node) const { return m_discoverer->findings(node); }
@@ -241,7 +262,7 @@ Result<ssh::Login> Hosts::login(const NodeId& node) const
         .port = address.port(),
         .config = file().sshConfig,
         .sudo = m_definition->sudo,
-        .cluster = file().sshConfig + file().nodes.front().address.toString(),
+        .cluster = clusterKey(),
         .isHeld = m_definition->hold.has_value(),
         .fallbackPort = m_definition->hold ? portOf(hold.fallbackPort, variables(node)) : -1,
         .advice = hold.advice};

@@ -9,6 +9,7 @@
 #include "core/platform/feature/Trials.h"
 #include "core/ssh/Transfer.h"
 #include "core/system/Findings.h"
+#include "core/system/JqHelpers.h"
 
 namespace quorate::platform::described {
 
@@ -19,19 +20,24 @@ class WebClient;
 inline constexpr Millis kRequestTimeout = Seconds(30); ///< for a short command on a held connection
 
 /// The held connections of the whole program. Platforms for the same hosts share them, so testing
-/// and then connecting a cluster asks for a one-time code only once.
+/// and then connecting a cluster asks for a one-time code only once. They also share the limits on
+/// logins, polls and jq helpers.
 class Connections final : public QObject {
 public:
     explicit Connections(const Surroundings& around);
 
     [[nodiscard]] std::shared_ptr<ssh::Shell> shell(const ssh::Login& login);
     [[nodiscard]] ssh::Prompts& prompts() { return m_prompts; }
+    [[nodiscard]] ssh::Places& polls() { return m_polls; }
+    [[nodiscard]] const std::shared_ptr<systems::JqHelpers>& jq() const { return m_jq; }
     [[nodiscard]] const std::shared_ptr<const Clock>& clock() const { return m_around.clock; }
     [[nodiscard]] const Surroundings& around() const { return m_around; }
 
 private:
     Surroundings m_around;
     ssh::Prompts m_prompts;
+    ssh::Places m_polls;
+    std::shared_ptr<systems::JqHelpers> m_jq;
     std::map<QString, std::weak_ptr<ssh::Shell>> m_shells;
 };
 
@@ -62,6 +68,20 @@ public:
     [[nodiscard]] TimePoint now() const { return m_connections.clock()->now(); }
     [[nodiscard]] const Surroundings& around() const { return m_connections.around(); }
     [[nodiscard]] bool isConnecting() const;
+    /// Whether the node's login waits for its turn.
+    [[nodiscard]] bool isQueued(const NodeId& node) const;
+    /// A run or action is under way, so this cluster goes before those that are only watched.
+    void noteWork();
+    /// Starts a poll or a discovery when its turn has come. Cancelled once `owner` is destroyed.
+    template <typename T>
+    [[nodiscard]] Async<T> inTurn(QObject* owner, std::function<Async<T>()> start)
+    {
+        return m_connections.polls().run<T>(owner, clusterKey(), std::move(start));
+    }
+    [[nodiscard]] const std::shared_ptr<systems::JqHelpers>& jq() const
+    {
+        return m_connections.jq();
+    }
     [[nodiscard]] WebClient& web();
     [[nodiscard]] Secrets& secrets() { return *m_secrets; }
     [[nodiscard]] Discoverer& discoverer() { return *m_discoverer; }
@@ -152,6 +172,7 @@ public:
     }
 
 private:
+    [[nodiscard]] QString clusterKey() const;
     [[nodiscard]] Result<ssh::Login> login(const NodeId& node) const;
     [[nodiscard]] Variables resolveVariables(const NodeId& node,
                                              systems::HostSetting::Source least) const;

@@ -35,7 +35,7 @@ WebClient::WebClient(Hosts& hosts, const PlatformRequest& request)
     , m_request(request)
     , m_https(hosts.definition()->https.value_or(systems::Https{}))
     , m_signIns(systems::requestsOf(m_https.signIn).value_or(systems::Requests{}))
-    , m_jq(hosts.definition())
+    , m_jq(hosts.definition(), hosts.jq())
     , m_http(request.trust, hosts.around().clock)
 {}
 

@@ -155,10 +155,21 @@ Async<Trial> Poller::trial(NodeId node)
 
 Async<Trial> Poller::poll(const NodeId& node)
 {
-    if (m_hosts.file().nodes.size() <= kPollsAtOnceMax) {
-        return pollNow(node);
-    }
-    return m_throttle.run<Trial>([this, node] { return pollNow(node); });
+    ++m_waiting[node].queued;
+    const auto inTurn = [this, node] {
+        return m_hosts.inTurn<Trial>(&m_jq, [this, node] {
+            --m_waiting[node].queued;
+            return pollNow(node);
+        });
+    };
+    return m_hosts.file().nodes.size() <= kPollsAtOnceMax ? inTurn()
+                                                          : m_throttle.run<Trial>(inTurn);
+}
+
+bool Poller::isQueued(const NodeId& node) const
+{
+    const auto found = m_waiting.find(node);
+    return (found != m_waiting.end() && found->second.queued > 0) || m_hosts.isQueued(node);
 }
 
 Async<Trial> Poller::pollNow(const NodeId& node)
@@ -187,8 +198,10 @@ Async<Trial> Poller::pollNow(const NodeId& node)
                                               at = m_hosts.now()](const QJsonObject& answers) {
             auto judged = usesJq ? m_jq.run(answers, node.value, m_hosts.variables(node))
                                  : m_observer.ask(node, poll.facts);
-            return m_hosts.then<Trial>(judged, [this, node, answers, poll,
+            m_waiting[node].queued += int(usesJq);
+            return m_hosts.then<Trial>(judged, [this, node, answers, poll, usesJq,
                                                 at](const Result<QJsonObject>& output) {
+                m_waiting[node].queued -= int(usesJq);
                 const HostFacts& facts = poll.facts;
                 Trial trial{answers, output.value_or(QJsonObject()),
                             output.and_then([&](const QJsonObject& of) {

@@ -16,7 +16,7 @@ public:
     Poller(Hosts& hosts, KnownRecords& records)
         : m_hosts(hosts)
         , m_records(records)
-        , m_jq(hosts.definition())
+        , m_jq(hosts.definition(), hosts.jq())
         , m_observer(hosts)
     {
         hosts.setTrials(*this);
@@ -27,6 +27,8 @@ public:
     [[nodiscard]] Async<Observation> observe(const NodeId& node);
     [[nodiscard]] PollBaseline baseline(const NodeId& node) override;
     [[nodiscard]] Async<LifeSigns> pulse(const NodeId& node, Millis timeout) override;
+    /// Whether the node's poll waits for its turn, or for jq.
+    [[nodiscard]] bool isQueued(const NodeId& node) const;
     [[nodiscard]] Observer& observer() { return m_observer; }
 
 private:
@@ -35,6 +37,7 @@ private:
         std::vector<Resolver<Observation>> current;
         std::vector<Resolver<Observation>> next;
         std::shared_ptr<Text> shellFailure = std::make_shared<Text>(); ///< for collectAnswers
+        int queued = 0;
     };
 
     struct Watched {
@@ -49,7 +52,7 @@ private:
     /// The input of the jq program: the answers, and what the observer reports.
     [[nodiscard]] Async<QJsonObject> inputFor(const NodeId& node, const PollOutput& poll);
 
-    /// More would wait for this computer until they time out, and each timeout costs a new login.
+    /// In one cluster, however long they take, because its hosts may all ask the same server.
     static constexpr std::size_t kPollsAtOnceMax = 48;
 
     Hosts& m_hosts;
