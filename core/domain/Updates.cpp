@@ -65,18 +65,15 @@ void addInstalled(HostUpdates& host, const QString& line)
     }
 }
 
-/// `fixes` are lines "PACKAGE VERSION ID SEVERITY", and `cves` lines "ID CVE".
+/// `fixes` are lines "PACKAGE VERSION ID SEVERITY", and `cves` lines "ID CVE…".
 QMap<QString, Advisories> advisoriesFrom(QStringList fixes, const QStringList& cves)
 {
     static const QRegularExpression fixForm(
         QStringLiteral(R"(^(\S+) (\S+) ([\w.:+-]{1,100})(?: (\S*))?$)"));
-    static const QRegularExpression cveForm(QStringLiteral(R"(^(\S+) (CVE-\d{4}-\d{4,12})$)"));
+    static const QRegularExpression cveForm(QStringLiteral(R"(^CVE-\d{4}-\d{4,12}$)"));
     QHash<QString, QStringList> cvesById;
     for (const QString& line : cves) {
-        const QRegularExpressionMatch match = cveForm.match(line);
-        if (match.hasMatch() && !cvesById[match.captured(1)].contains(match.captured(2))) {
-            cvesById[match.captured(1)].append(match.captured(2));
-        }
+        cvesById[line.section(u' ', 0, 0)] += line.split(u' ').mid(1).filter(cveForm);
     }
     QMap<QString, Advisories> byPackage;
     fixes.removeDuplicates();
@@ -180,6 +177,11 @@ HostUpdates parseHostUpdates(const NodeId& node, const QString& output, bool has
     }
     addUpdateFacts(host, facts, fault);
     host.advisories = advisoriesFrom(fixes, cves);
+    for (const PackageUpdate& update : host.updates) {
+        if (update.isSecurity) {
+            host.unclassified.removeAll(update.name);
+        }
+    }
     return host;
 }
 

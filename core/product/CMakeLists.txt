@@ -4,12 +4,18 @@ quorate_library(NAME product
     Activation.cpp
     BackupRecord.cpp
     Backups.cpp
+    EstateHosts.cpp
+    EstateProducts.cpp
+    EstateUpdates.cpp
+    EstateWords.cpp
     InstalledProducts.cpp
     JudgeActivations.cpp
     Licence.cpp
     LogText.cpp
     Matrix.cpp
     Parity.cpp
+    PendingFixes.cpp
+    PendingLedger.cpp
     Properties.cpp
     Replication.cpp
     RepositoryState.cpp

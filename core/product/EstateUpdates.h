@@ -19,6 +19,8 @@ struct EstateCluster {
     Text notCovered{};      ///< a sentence on why its updates cannot be listed; empty: they can
     UpdateSurvey hosts{};   ///< one that has not answered has a `problem`
     std::map<NodeId, QString> machines{}; ///< equal for the nodes of one host; may lack any
+    /// The running version, by node and ID of the component, where a poll tells it.
+    std::map<std::pair<NodeId, QString>, QString> running{};
 };
 
 /// What the hosts of one environment have of one version.

@@ -18,9 +18,10 @@ struct Fixes {
     std::optional<TimePoint> since{};
 
     void add(const HostUpdates& host, const PackageUpdate& update);
+    void add(const Advisory& advisory);         ///< unless it has one with that ID
     [[nodiscard]] FixSeverity severity() const; ///< the highest
     [[nodiscard]] QStringList cves() const;
-    /// "Security", "Security (important), 2 CVEs", "Unknown if security"; empty if it is none.
+    /// "Security", "Security (important), 2 CVEs", "May be a security fix"; empty if it is none.
     [[nodiscard]] Text text() const;
     /// A line for each advisory: "RHSA-2026:1 (important): CVE-2026-1001, CVE-2026-1002".
     [[nodiscard]] TextList advisoryLines() const;
@@ -29,6 +30,10 @@ struct Fixes {
 
 /// "23 days" or "less than a day"; empty without a time.
 [[nodiscard]] Text pendingForText(std::optional<TimePoint> since, TimePoint now);
+
+[[nodiscard]] Text severityText(FixSeverity severity); ///< "critical", "not rated"
+/// Says that it is not known whether this many updates are security fixes; empty for none.
+[[nodiscard]] Text unclassifiedText(qsizetype packages);
 
 /// The security fixes of one package that a cluster lacks.
 struct MissingFix {

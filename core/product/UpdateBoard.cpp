@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/product/UpdateBoard.h"
 
+#include "core/product/PendingFixes.h"
 #include "core/product/RepositoryState.h"
 #include "core/product/VersionOffers.h"
 
@@ -66,6 +67,13 @@ Text updatesSentence(const UpdateSurvey& hosts, TimePoint now)
                          "%n host has pending updates, including security updates", pending)
                                  : Text::tr("%n hosts have pending updates",
                                             "%n host has pending updates", pending));
+    }
+    std::set<QString> unclassified;
+    for (const HostUpdates& host : hosts) {
+        unclassified.insert(host.unclassified.begin(), host.unclassified.end());
+    }
+    if (!unclassified.empty()) {
+        parts.append(unclassifiedText(std::ssize(unclassified)));
     }
     if (const Text blocked = blockedFixesText(hosts); !blocked.isEmpty()) {
         parts.append(blocked);

@@ -85,11 +85,8 @@ struct Services::Parts {
 
     std::shared_ptr<const Clock> clock;
     std::unique_ptr<store::Store> store;
-    ActivityFeed activity{[this](int countMax) {
-                              return store->log().activity(countMax).value_or(
-                                  std::vector<store::ActivityEntry>{});
-                          },
-                          [this] { return store->log().verifyActivity(); }};
+    ActivityFeed activity{std::bind_front(&store::Activity::activity, &store->log()),
+                          std::bind_front(&store::Activity::verifyActivity, &store->log())};
     QObject root;
     std::unique_ptr<secret::SecretStore> secrets;
     std::unique_ptr<Context> context;
@@ -203,6 +200,9 @@ Attention& Services::attention()
             return service != nullptr ? nodeNeeds(*service->status(), timeline, parts.clock->now())
                                       : std::vector<Need>();
         });
+        parts.attention->addSource([&parts](const ClusterId& cluster) {
+            return parts.updates ? parts.updates->overdueNeeds(cluster) : std::vector<Need>();
+        });
         parts.pools = std::make_unique<PoolWatch>(*parts.registry, usage());
         parts.attention->addSource(
             [&parts](const ClusterId& cluster) { return parts.pools->needs(cluster); });
@@ -269,9 +269,10 @@ Timeline& Services::timeline()
 UpdateWatch& Services::updates()
 {
     if (!m_parts->updates) {
-        m_parts->updates =
-            std::make_unique<UpdateWatch>(clusters(), upgrades(), runs(), clock(),
-                                          std::bind_front(indexRefreshMark, std::ref(store())));
+        m_parts->updates = std::make_unique<UpdateWatch>(
+            clusters(), upgrades(), runs(), clock(),
+            std::bind_front(indexRefreshMark, std::ref(store())),
+            std::bind_front(neighboursOf, std::cref(*m_parts->context)));
         QObject::connect(m_parts->updates.get(), &UpdateWatch::changed, &attention(),
                          &Attention::look);
     }

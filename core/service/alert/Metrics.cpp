@@ -95,6 +95,9 @@ void measureUpdates(Gauges& gauges, const QByteArray& cluster, const UpdateSurve
         gauges.set("pending_security_updates", "Those of them that fix security problems.", labels,
                    isKnown ? double(std::ranges::count_if(host.updates, &PackageUpdate::isSecurity))
                            : kNotANumber);
+        gauges.set("pending_unclassified_updates",
+                   "Those of them whose repository does not mark security fixes.", labels,
+                   isKnown ? double(host.unclassified.size()) : kNotANumber);
         gauges.set("reboot_needed", "1 if the host needs a reboot.", labels,
                    host.rebootReason ? double(host.needsReboot()) : kNotANumber);
         gauges.set("package_index_age_seconds",

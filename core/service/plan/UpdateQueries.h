@@ -17,8 +17,11 @@ using UpdateActions = std::map<NodeId, QString>;
 /// The packages of every component, on each host that is upgraded.
 [[nodiscard]] Async<UpdateSurvey> askForVersions(const Context& context, ClusterService& cluster,
                                                  bool refreshesIndex);
-/// Implements UpgradeService::updates.
+/// Implements UpgradeService::updates. It stores since when each update has been pending.
 [[nodiscard]] Async<UpdateSurvey> surveyUpdates(const Context& context, ClusterService& cluster,
-                                                bool refreshesIndex);
+                                                bool refreshesIndex,
+                                                const std::shared_ptr<HostReadings>& readings);
+/// The clusters that use, or may use, a host of this one.
+[[nodiscard]] std::vector<ClusterId> neighboursOf(const Context& context, ClusterService& cluster);
 
 } // namespace quorate::service

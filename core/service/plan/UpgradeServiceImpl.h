@@ -9,6 +9,8 @@
 
 namespace quorate::service {
 
+class HostReadings;
+
 /// The built-in procedures, then those of the system definitions, then those in
 /// `<home>/procedures`.
 struct ProcedureLibrary {
@@ -67,6 +69,7 @@ private:
     ClusterRegistryImpl& m_registry;
     Pool& m_pool;
     mutable std::optional<ProcedureLibrary> m_library;
+    std::weak_ptr<HostReadings> m_readings; ///< lives while any call of `updates` is under way
 };
 
 /// Reads and verifies the package of a plan again, on the pool.

@@ -23,15 +23,45 @@ QString storedMachine(const Context& context, const ClusterId& cluster, const No
     return context.store.setting(machineKey(cluster, node), {}).value_or(QString());
 }
 
-/// Whether the other cluster has to be asked about the machine.
+/// The stored value, but without a query if this process has just had it from the node.
+QString knownMachine(const Context& context, const ClusterId& cluster, const NodeId& node)
+{
+    if (context.clusters != nullptr && context.clusters->isPolled(cluster)) {
+        const StatusPtr status = context.clusters->service(cluster)->status();
+        const NodeRecord* record = status->snapshot->node(node);
+        if (record != nullptr && record->isReachable()) {
+            const auto& facts = record->last->self.facts;
+            if (const auto fact = facts.find(kMachineFact.toString()); fact != facts.end()) {
+                return fact->second;
+            }
+        }
+    }
+    return storedMachine(context, cluster, node);
+}
+
+systems::DefinitionPtr definitionOfSharer(const Context& context,
+                                          const store::ClusterProfile& cluster)
+{
+    if (context.clusters->isPolled(cluster.id)) {
+        if (auto loaded = context.clusters->service(cluster.id)->platform().definition()) {
+            return loaded;
+        }
+    }
+    const QString folder = systems::definitionFolders(context.home)[cluster.file.system.id];
+    return folder.isEmpty() ? nullptr : systems::readDefinition(folder).value_or(nullptr);
+}
+
+/// Whether the other cluster has to be asked about one of the machines.
 bool mayUseMachine(const Context& context, const store::ClusterProfile& other,
-                   const QString& machine)
+                   const QStringList& machines)
 {
     bool isComplete = true;
     for (const ClusterFileNode& node : other.file.nodes) {
-        const QString stored = storedMachine(context, other.id, node.id);
-        if (compareMachines(machine, stored) != SameMachine::No
-            || (stored.isEmpty() && node.name == machine.section(u' ', 1, 1))) {
+        const QString stored = knownMachine(context, other.id, node.id);
+        if (std::ranges::any_of(machines, [&](const QString& machine) {
+                return compareMachines(machine, stored) != SameMachine::No
+                       || (stored.isEmpty() && node.name == machine.section(u' ', 1, 1));
+            })) {
             return true;
         }
         isComplete = isComplete && !stored.isEmpty();
@@ -39,9 +69,7 @@ bool mayUseMachine(const Context& context, const store::ClusterProfile& other,
     if (isComplete) {
         return false;
     }
-    const QString folder = systems::definitionFolders(context.home)[other.file.system.id];
-    const auto definition =
-        folder.isEmpty() ? nullptr : systems::readDefinition(folder).value_or(nullptr);
+    const systems::DefinitionPtr definition = definitionOfSharer(context, other);
     return definition && definition->shell == systems::Shell::Posix && !definition->isSshOnDemand;
 }
 
@@ -49,14 +77,17 @@ std::vector<ClusterService*> possibleSharers(const Context& context, ClusterServ
 {
     std::vector<ClusterService*> found;
     const StatusPtr status = cluster.status();
-    for (const ClusterId& id :
-         context.clusters == nullptr ? std::vector<ClusterId>() : context.clusters->clusters()) {
-        const auto isUsed = [&](const NodeRecord& node) {
-            const QString machine = storedMachine(context, status->identity.id, node.id);
-            return !machine.isEmpty()
-                   && mayUseMachine(context, *context.clusters->profile(id), machine);
-        };
-        if (id != status->identity.id && std::ranges::any_of(status->snapshot->nodes, isUsed)) {
+    const std::vector<ClusterId> all =
+        context.clusters == nullptr ? std::vector<ClusterId>() : context.clusters->clusters();
+    QStringList machines;
+    for (const NodeRecord& node : status->snapshot->nodes) {
+        machines.append(all.size() > 1 ? storedMachine(context, status->identity.id, node.id)
+                                       : QString());
+    }
+    machines.removeAll(QString());
+    for (const ClusterId& id : all) {
+        if (id != status->identity.id && !machines.isEmpty()
+            && mayUseMachine(context, *context.clusters->profile(id), machines)) {
             const bool isWatched = context.clusters->isPolled(id);
             found.push_back(context.clusters->service(id));
             if (!isWatched) { // every check refreshes it
@@ -94,9 +125,10 @@ std::optional<Sharer> sharerIn(const Context& context, ClusterService& other,
 
 SameMachine compareMachines(const QString& one, const QString& other)
 {
+    const QList<QStringView> ours = QStringView(one).split(u' ');
+    const QList<QStringView> theirs = QStringView(other).split(u' ');
     const auto agreeOn = [&](int part) {
-        const QString value = one.section(u' ', part, part);
-        return !value.isEmpty() && value == other.section(u' ', part, part);
+        return !ours.value(part).isEmpty() && ours.value(part) == theirs.value(part);
     };
     if (agreeOn(2) && (agreeOn(0) || agreeOn(1))) {
         return SameMachine::Yes;
@@ -143,7 +175,7 @@ bool needsFreshSharers(const Context& context, const ClusterService& cluster, co
     }
     const auto mayShare = [&](const ClusterId& id) {
         return id != status->identity.id
-               && mayUseMachine(context, *context.clusters->profile(id), machine);
+               && mayUseMachine(context, *context.clusters->profile(id), {machine});
     };
     return context.clusters != nullptr
            && std::ranges::any_of(context.clusters->clusters(), mayShare);

@@ -2,7 +2,9 @@
 quorate_test(NAME product_unit IN foundation_tests LABEL unit
   SOURCES
     ActivationTest.cpp
+    EstateUpdatesTest.cpp
     ParityTest.cpp
+    PendingLedgerTest.cpp
     PropertiesTest.cpp
     SummaryTest.cpp
     VersionOffersTest.cpp

@@ -2,6 +2,8 @@
 #include "app/quoratectl/commands/updates/UpdatesCommand.h"
 
 #include "app/quoratectl/Commands.h"
+#include "app/quoratectl/commands/estate/AllClusters.h"
+#include "app/quoratectl/commands/updates/PendingUpdates.h"
 #include "core/domain/ClusterSize.h"
 #include "core/product/UpdateBoard.h"
 #include "core/product/VersionOffers.h"
@@ -24,6 +26,7 @@ QJsonObject hostUpdatesJson(const HostUpdates& host, TimePoint now)
             {QStringLiteral("pending"), count(std::ssize(host.updates))},
             {QStringLiteral("security"),
              count(std::ranges::count_if(host.updates, &PackageUpdate::isSecurity))},
+            {QStringLiteral("unclassified"), count(host.unclassified.size())},
             {QStringLiteral("rebootNeeded"),
              host.rebootReason ? QJsonValue(host.needsReboot()) : QJsonValue()},
             {QStringLiteral("rebootReason"), host.rebootReason.value_or(QString())},
@@ -116,7 +119,7 @@ QJsonObject updateSurveyJson(const UpdateSurvey& survey, TimePoint now)
     return {{QStringLiteral("sentence"), product::updatesSentence(survey, now).english()},
             {QStringLiteral("hosts"), hosts},
             {QStringLiteral("components"), componentsJson(survey)},
-            {QStringLiteral("updates"), updatesJson(product::pendingUpdates(survey))},
+            {QStringLiteral("updates"), pendingUpdatesJson(survey)},
             {QStringLiteral("differences"), differences}};
 }
 
@@ -141,13 +144,43 @@ void printUpdateSurvey(const UpdateSurvey& survey, const std::vector<service::Wo
     printTable({Text::tr("HOST"), Text::tr("PRODUCT"), Text::tr("OPERATING SYSTEM"),
                 Text::tr("UPDATES"), Text::tr("REBOOT")},
                rows);
-    printUpdates(product::pendingUpdates(survey));
+    printPendingUpdates(survey, now);
     const auto differences = product::differencesBetween(survey);
     if (!differences.empty()) {
         print({});
         printHead(Text::tr("Differences between hosts"));
     }
     std::ranges::for_each(differences, print, &product::VersionDifference::text);
+}
+
+ClusterLine lineOfSurvey(const UpdateSurvey& survey, TimePoint now)
+{
+    const TextList doubts = product::doubtsAbout(survey, now);
+    const TextList news = product::updateNews(survey, now);
+    ClusterLine line{
+        Concern::None, doubts.isEmpty() ? kDone : kCouldNotTell, Text::tr("Up to date"),
+        Text::sentences(TextList{product::updatesSentence(survey, now)} + doubts.mid(0, 1)),
+        updateSurveyJson(survey, now)};
+    if (!doubts.isEmpty()) {
+        line.concern = Concern::Unknown;
+        line.state = Text::tr("Unknown");
+    } else if (product::patchNews(survey, now).securityUpdates > 0) {
+        line.concern = Concern::Risk;
+        line.state = Text::tr("Security fixes");
+    } else if (!news.isEmpty() || std::ranges::any_of(survey, product::needsPatching)) {
+        line.concern = Concern::Notice;
+        line.state = Text::tr("Updates");
+    }
+    return line;
+}
+
+Async<ClusterLine> updatesLine(Session& session, service::ClusterService& cluster)
+{
+    return andThen(session.services().upgrades().updates(cluster.status()->identity.id,
+                                                         session.arguments().has("--refresh")),
+                   [&session](const UpdateSurvey& survey) {
+                       return Result<ClusterLine>(lineOfSurvey(survey, session.now()));
+                   });
 }
 
 void listUpdates(Session& session)
@@ -164,9 +197,10 @@ void listUpdates(Session& session)
                     const service::StatusPtr status = cluster.status();
                     const auto procedures =
                         session.services().upgrades().procedures(status->identity.system);
-                    printUpdateSurvey(
-                        survey, service::offersFor(*status->snapshot, survey, procedures, now),
-                        now);
+                    printUpdateSurvey(survey,
+                                      service::offersFor(*status->snapshot, survey, procedures, now,
+                                                         cluster.clusterFile().excludedPackages),
+                                      now);
                 }
                 session.end(product::doubtsAbout(survey, now).isEmpty() ? kDone : kCouldNotTell);
             });
@@ -193,14 +227,15 @@ void printUpdates(const UpdatesByNode& updates)
 
 Commands updatesCommands()
 {
-    return {
+    return {withAllClusters(
         {"updates",
          "",
          Text::tr(
              "List the available versions, each host's pending updates, and their differences"),
          {{"--refresh", "",
            Text::tr("refresh the package indexes first (exit code 3 if that fails on a host)")}},
-         inSession(listUpdates)}};
+         inSession(listUpdates)},
+        {Text::tr("Every cluster is up to date"), updatesLine})};
 }
 
 } // namespace quorate::ctl
