@@ -39,7 +39,7 @@ QString hiddenSecrets(QString text)
         secretAfter(R"re((\bstats +auth +[^\s:]+:|\binsecure-password +)[^\s"]+)re"),
         secretAfter(R"re((\b(?:mysql|mariadb)[\w-]* [^\n]*?(?<= )(?-i:-p))[^\s"]+)re"),
         secretAfter(
-            R"re((\b(?:(?:redis|valkey|keydb)-cli\b[^\n]*? (?:-a|--pass)|(?:mongo|mongosh|sshpass|cqlsh|rabbitmqadmin)\b(?= )[^\n]*? -p|ldap\w+(?= )[^\n]*? -w) +)(?:'[^'\n]*'|[^\s"]+|"[^"\n,}\]][^"\n]*"))re"),
+            R"re((\b(?:(?:redis|valkey|keydb)-cli\b[^\n]*? (?:-a|--pass)|(?:mongo|mongosh|sshpass|cqlsh|rabbitmqadmin)\b(?= )[^\n]*? -p|ldap\w+(?= )[^\n]*? -w) +)(?:\\".*?\\"|'[^'\n]*'|[^\s"]+|"[^"\n,}\]][^"\n]*"))re"),
         secretAfter(R"re(((?<!\S)(?:-u|--user)[\s=]+(["'])[\w.@-]+:)[^\n]+?(?=\2))re"),
         secretAfter(R"re(((?<!-)--[\w-]*LABEL +(["']))[^\n]+?(?=\2))re"),
         secretAfter(R"re((LABEL\\" *: *\\").+?(?=\\"))re"),

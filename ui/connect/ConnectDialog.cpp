@@ -42,7 +42,7 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
     setAttribute(Qt::WA_DeleteOnClose);
     setAcceptDrops(true);
     const Theme& theme = context.theme;
-    resize(QSize(theme.px(600), theme.px(600)).boundedTo(screen()->availableSize()));
+    resize(QSize(theme.px(600), theme.px(560)).boundedTo(screen()->availableSize()));
     m_controller = new ConnectController(context, this);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(theme.px(20), theme.px(16), theme.px(20), theme.px(16));

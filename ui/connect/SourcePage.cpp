@@ -117,8 +117,8 @@ void SourcePage::addSeveral()
     row->addWidget(inventory);
     row->addStretch(1);
     m_column->addLayout(row);
-    addText(tr("Quorate signs in to every host of an inventory. Save the inventory with "
-               "ansible-inventory --list first."));
+    addText(
+        tr("Save an inventory with ansible-inventory --list. Quorate signs in to all its hosts."));
     m_column->addSpacing(m_context.theme.px(12));
     const auto take = [self = QPointer(this)](const QString& path) {
         if (self && !path.isEmpty()) {

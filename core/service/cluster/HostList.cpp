@@ -141,6 +141,9 @@ Result<size_t> findHost(const std::vector<ClusterFileNode>& nodes, const QString
     if (found == nodes.end() && std::ranges::count(nodes, host, hostOf) == 1) {
         found = std::ranges::find(nodes, host, hostOf);
     }
+    if (found == nodes.end()) {
+        found = std::ranges::find(nodes, typed, &ClusterFileNode::name);
+    }
     if (found != nodes.end()) {
         return static_cast<size_t>(found - nodes.begin());
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/estate/Proposal.h"
 
-#include "core/platform/described/host/Throttle.h"
 #include "core/service/cluster/Account.h"
 #include "core/service/cluster/Instances.h"
 #include "core/service/estate/GroupHints.h"
@@ -156,6 +155,68 @@ std::optional<HostRemark> remarkOn(const InventoryHost& host, const Result<HostS
                       Text::tr("Runs no system that Quorate knows.")};
 }
 
+/// Deletes itself when every host has been asked.
+class InventorySurvey final : public QObject {
+public:
+    InventorySurvey(const Systems& systems, ProposalRequest request,
+                    std::function<void(int)> onProgress, QObject* owner)
+        : QObject(owner)
+        , m_systems(systems)
+        , m_request(std::move(request))
+        , m_onProgress(std::move(onProgress))
+        , m_surveys(m_request.inventory.size())
+    {
+        for (std::size_t index = 0; index < m_surveys.size(); ++index) {
+            m_waiting[m_request.inventory[index].login].push_back(index);
+        }
+    }
+
+    Async<Proposal> start()
+    {
+        for (std::size_t started = 0; started < kSurveysAtOnceMax; ++started) {
+            askNext();
+        }
+        return m_out.future();
+    }
+
+private:
+    void askNext()
+    {
+        if (m_waiting.empty()) {
+            return;
+        }
+        const auto next = m_waiting.extract(m_waiting.begin());
+        const HostList list{.hosts = {next.key()}, .sshConfig = m_request.sshConfig};
+        deliver(next.key().isEmpty() ? ready<HostSurvey>(HostSurvey())
+                                     : surveyHost(m_systems, list, this),
+                this, std::bind_front(&InventorySurvey::take, this, next.mapped()));
+    }
+
+    void take(const std::vector<std::size_t>& names, Result<HostSurvey> survey)
+    {
+        if (survey) {
+            survey->platforms.clear(); // signs out
+        }
+        for (const std::size_t index : names) {
+            m_surveys[index] = survey;
+            m_onProgress(++m_done);
+        }
+        askNext();
+        if (m_done == std::ssize(m_surveys)) {
+            m_out.resolve(proposeClusters(m_request, m_surveys));
+            deleteLater();
+        }
+    }
+
+    Systems m_systems;
+    ProposalRequest m_request;
+    std::function<void(int)> m_onProgress;
+    HostSurveys m_surveys;
+    std::map<QString, std::vector<std::size_t>> m_waiting; ///< by login, so each is asked once
+    int m_done = 0;
+    Resolver<Proposal> m_out;
+};
+
 } // namespace
 
 Text Proposal::verdict() const
@@ -220,42 +281,7 @@ Proposal proposeClusters(const ProposalRequest& request, const HostSurveys& surv
 Async<Proposal> surveyInventory(const Systems& systems, const ProposalRequest& request,
                                 QObject* owner, const std::function<void(int)>& onProgress)
 {
-    auto* throttle = new platform::described::Throttle(kSurveysAtOnceMax);
-    throttle->setParent(owner);
-    const auto signOut = [](HostSurvey survey) -> Result<HostSurvey> {
-        survey.platforms.clear();
-        return survey;
-    };
-    struct Collected {
-        ProposalRequest request;
-        HostSurveys surveys;
-        int done = 0;
-    };
-    const auto collected =
-        std::make_shared<Collected>(request, HostSurveys(request.inventory.size()));
-    std::map<QString, std::vector<std::size_t>> byLogin; // a host with two names is asked once
-    for (std::size_t index = 0; index < request.inventory.size(); ++index) {
-        byLogin[request.inventory[index].login].push_back(index);
-    }
-    const Resolver<Proposal> out;
-    for (const auto& [login, indices] : byLogin) {
-        const HostList list{.hosts = {login}, .sshConfig = request.sshConfig};
-        const auto asked =
-            login.isEmpty() ? ready<HostSurvey>(HostSurvey()) : throttle->run<HostSurvey>([=] {
-                return andThen(surveyHost(systems, list, throttle), signOut);
-            });
-        deliver(asked, throttle, [=](const Result<HostSurvey>& survey) {
-            for (const std::size_t index : indices) {
-                collected->surveys[index] = survey;
-                onProgress(++collected->done);
-            }
-            if (collected->done == std::ssize(collected->surveys)) {
-                throttle->deleteLater();
-                out.resolve(proposeClusters(collected->request, collected->surveys));
-            }
-        });
-    }
-    return out.future();
+    return (new InventorySurvey(systems, request, onProgress, owner))->start();
 }
 
 } // namespace quorate::service

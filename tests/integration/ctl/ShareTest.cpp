@@ -4,6 +4,7 @@
 #include "tests/support/StandInHosts.h"
 
 #include <QJsonArray>
+#include <QSysInfo>
 
 #include <filesystem>
 
@@ -274,6 +275,7 @@ TEST_F(CtlShare, AnInventoryBecomesConnectedClusters)
     hosts.write("e/refusal", "ssh: connect to host e port 22: Connection refused");
     hosts.write("f/nothing", "");
     hosts.write("g/demo", "{}");
+    hosts.write("g/members", "[\"" + QSysInfo::machineHostName().toUtf8() + "\"]");
     hosts.write("inventory.json", R"({
       "_meta": {"hostvars": {"first": {"ansible_host": "a", "ansible_password": "hunter2"},
                              "pc": {"ansible_connection": "winrm"}}},
@@ -287,9 +289,11 @@ TEST_F(CtlShare, AnInventoryBecomesConnectedClusters)
     EXPECT_THAT(rows(said[u"otherHosts"], {u"name"_s, u"state"_s}),
                 ElementsAre("e no-answer", "pc not-ssh", "f nothing-known"));
     EXPECT_EQ(hosts.logins("a"), 1);
+    EXPECT_EQ(said[u"clusters"][1][u"hosts"].toArray().size(), 1) << "g has only named itself";
     take();
     EXPECT_THAT(clustersOf("colleague"), ElementsAre("demo@g test", "kv production"));
     expectSameExport();
+    call("colleague", "cluster edit --cluster kv --setting first:port=1");
 
     edit("out/kv.json", R"("format")", R"("settings": {"port": "7"}, "format")");
     EXPECT_THAT(call("home", discover + " -o ~/out --verbose", 3), Not(HasSubstr("hunter2")));

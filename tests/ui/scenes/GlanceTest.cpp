@@ -86,7 +86,7 @@ TEST_P(DialogGlance, FitsALaptop)
 
 INSTANTIATE_TEST_SUITE_P(Connecting, DialogGlance,
                          testing::Values("connect-service", "connect-service-fails",
-                                         "connect-review"));
+                                         "connect-review", "connect-inventory"));
 INSTANTIATE_TEST_SUITE_P(Metering, Glance,
                          testing::Values("metering", "metering-over", "metering-gap"));
 

@@ -45,6 +45,8 @@ TEST(Recording, RedactsSecretsAndNothingElse)
                              "denied (using password: YES)",
                              R"({"token":null})",
                              "password=\nport=1",
+                             "redis-cli -h db -a %1 ping",
+                             "mongosh -u me -p %1 --port 1",
                              "key-file=/etc/a.key",
                              "gcomm://a:4567,b?pc.wait_prim=no"}) {
         EXPECT_EQ(hiddenSecrets(test::text(form).replace(u"%1"_s, u"swordfish"_s)),
