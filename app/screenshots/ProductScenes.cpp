@@ -235,6 +235,8 @@ QWidget* updatesByCluster(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     hosts.back() = {.node = hosts.back().node, .problem = u"Connection timed out"_s};
     stage->updates->note(silent, hosts);
     window->findChild<QComboBox*>(QStringLiteral("updatesViewBox"))->setCurrentIndex(1);
+    window->show();
+    stage->window->shownPane()->tick();
     return window;
 }
 

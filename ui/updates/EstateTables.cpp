@@ -39,6 +39,20 @@ Column<ClusterLine> clusterCountColumn(const char* id, const QString& title,
 
 } // namespace
 
+std::map<ClusterId, QString> pendingNames(const product::EstateUpdates& estate)
+{
+    std::map<ClusterId, QString> names;
+    for (const product::PackageRow& row : estate.packages) {
+        const QString own =
+            Text::join(TextList{row.package} + row.fixes.advisoryLines(), " ").translated();
+        for (const ClusterId& cluster : row.clusters) {
+            QString& all = names[cluster];
+            all += all.isEmpty() ? own : QString(QLatin1String("; ") + own);
+        }
+    }
+    return names;
+}
+
 SnapshotTableModel<EstateClusterLine>* makeEstateClusterModel(QObject* parent)
 {
     using product::ClusterUpdatesRow;
@@ -75,6 +89,10 @@ SnapshotTableModel<EstateClusterLine>* makeEstateClusterModel(QObject* parent)
                            &ClusterUpdatesRow::reboots),
         clusterCountColumn("unknown", UpdatesPane::tr("Not known"),
                            &ClusterUpdatesRow::unknownHosts),
+        {.info = {.id = QStringLiteral("packages"),
+                  .title = UpdatesPane::tr("Packages"),
+                  .shownAtFirst = false},
+         .text = &ClusterLine::packages},
         {.info = {.id = QStringLiteral("activity"),
                   .title = UpdatesPane::tr("Status"),
                   .isOptional = true},

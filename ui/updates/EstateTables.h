@@ -9,8 +9,11 @@ struct EstateClusterLine {
     product::ClusterUpdatesRow facts{};
     QString pendingFor{};
     QString activity{}; ///< "Refreshing…"; may be empty
+    QString packages{}; ///< with their advisories and CVEs, for the filter
     bool operator==(const EstateClusterLine&) const = default;
 };
+/// The field `packages` of each cluster that has updates.
+[[nodiscard]] std::map<ClusterId, QString> pendingNames(const product::EstateUpdates& estate);
 /// The ID of a row is that of its cluster.
 [[nodiscard]] SnapshotTableModel<EstateClusterLine>* makeEstateClusterModel(QObject* parent);
 

@@ -180,9 +180,7 @@ void UpdatesPane::followWatch()
 
 void UpdatesPane::refreshAll()
 {
-    if (m_context.updates->refreshingCount() == 0) {
-        m_context.updates->refreshAll();
-    }
+    m_context.updates->refreshAll();
     refresh();
 }
 
@@ -204,6 +202,7 @@ void UpdatesPane::refresh()
     if (auto now = m_context.updates->estate(); now != m_estate) {
         m_estate = std::move(now);
         m_packageRows = updateRows(*m_estate, m_context.clock.now());
+        m_pendingNames = pendingNames(*m_estate);
         showProducts();
         const auto unknown = m_estate->unknownHosts.size();
         m_unknown->setGaps(Text::tr("The updates of %n hosts are not known",
@@ -246,9 +245,9 @@ void UpdatesPane::showClusters()
     for (const product::ClusterUpdatesRow& row : m_estate->clusters) {
         const bool mayLackFixes = row.securityFixes + row.unclassified + row.unknownHosts > 0;
         if (mayLackFixes || !m_packages->choice().securityOnly) {
-            lines.push_back({row,
-                             product::pendingForText(row.since, m_context.clock.now()).translated(),
-                             activityWord(m_context.updates->activityOf(row.id))});
+            lines.push_back(
+                {row, product::pendingForText(row.since, m_context.clock.now()).translated(),
+                 activityWord(m_context.updates->activityOf(row.id)), m_pendingNames[row.id]});
         }
     }
     m_clusterModel->setRows(std::move(lines));
@@ -306,8 +305,7 @@ void UpdatesPane::showActions()
          [this] { choosePatch(); }, Primary,
          tr("Creates the plan for one cluster, with the ticked packages"), !candidates.empty()},
         {QStringLiteral("refreshAllButton"), tr("Refresh all"), [this] { refreshAll(); }, Beside,
-         tr("Refreshes the package indexes on every host (F5)"),
-         !m_estate->clusters.empty() && m_context.updates->refreshingCount() == 0},
+         tr("Refreshes the package indexes on every host (F5)"), !m_estate->clusters.empty()},
         {QStringLiteral("copyUpdatesItem"), tr("Copy as CSV"), [this] {
              mainTable().clearSelection();
              QGuiApplication::clipboard()->setText(mainTable().selectionAsCsv());

@@ -74,6 +74,7 @@ private:
     GapCard* m_unknown = nullptr;
     GapCard* m_notCovered = nullptr;
     UpdateRows m_packageRows;
+    std::map<ClusterId, QString> m_pendingNames;
     int m_clusterRowsMax = 2;
     std::vector<ClusterId> m_needy; ///< see clustersToPatch
     QTimer m_soon;                  ///< gathers a burst of changes

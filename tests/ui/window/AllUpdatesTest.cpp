@@ -118,6 +118,9 @@ TEST_F(AllUpdates, ShowsWhatIsUrgentAndWhereItAlreadyRuns)
     ASSERT_EQ(table->proxy()->rowCount(), 1);
     table->selectRow(0);
     EXPECT_TRUE(find<QLabel>("updateAdvisories")->text().contains(u"RLSA-2026:1001"));
+    find<QComboBox>("updatesViewBox")->setCurrentIndex(1);
+    EXPECT_EQ(find<TableView>("updateClusterTable")->proxy()->rowCount(), 2)
+        << "those that lack it";
 }
 
 TEST_F(AllUpdates, AHostThatWasNotAskedIsUnknown)
