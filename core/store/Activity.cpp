@@ -118,9 +118,12 @@ Result<void> Activity::addActivity(const QString& actor, const std::optional<Clu
     });
 }
 
-Result<std::vector<ActivityEntry>> Activity::activity(int countMax)
+Result<std::vector<ActivityEntry>> Activity::activity(int countMax, const ActivityRange& range)
 {
-    return entries(QStringLiteral("ORDER BY sequence DESC LIMIT ?"), {countMax});
+    const QString bounds = u"sequence > ? AND sequence < ? ORDER BY sequence DESC LIMIT ?"_s;
+    return range.cluster ? entries(u"WHERE cluster = ? AND "_s + bounds,
+                                   {range.cluster->value, range.after, range.before, countMax})
+                         : entries(u"WHERE "_s + bounds, {range.after, range.before, countMax});
 }
 
 Result<std::vector<ActivityEntry>> Activity::activityOf(const ClusterId& cluster, TimePoint since)
@@ -150,31 +153,40 @@ Result<std::vector<ActivityEntry>> Activity::entries(const QString& clauses,
     return list;
 }
 
-Result<void> Activity::verifyActivity()
+Result<ChainCheck> Activity::verifyActivity(ChainCheck check, int countMax)
 {
     QSqlDatabase connection = m_file.database();
-    auto query = detail::execute(connection,
-                                 QStringLiteral("SELECT sequence, at, actor, cluster, kind, text, "
-                                                "hash, '' FROM activity ORDER BY sequence"));
+    const auto version =
+        detail::firstValue<qint64>(detail::execute(connection, u"PRAGMA data_version"_s));
+    if (!version) {
+        return fail(version.error());
+    }
+    if (check.sequence == 0 || (check.isComplete && check.fileVersion != *version)) {
+        check = {.hash = QByteArray(kHashBytes, '\0'), .fileVersion = *version};
+    }
+    const qint64 first = check.sequence;
+    auto query = detail::execute(
+        connection,
+        QStringLiteral("SELECT sequence, at, actor, cluster, kind, text, hash, '' FROM activity "
+                       "WHERE sequence > ? ORDER BY sequence LIMIT ?"),
+        {first > 0 ? first : std::numeric_limits<qint64>::min(), countMax});
     if (!query) {
         return fail(std::move(query).error());
     }
-    QByteArray previous(kHashBytes, '\0');
-    qint64 expected = 1;
     while (query->next()) {
         const ActivityEntry entry = entryOf(*query);
-        if (entry.sequence != expected || entry.hash != hashOf(entry, previous)) {
+        if (entry.sequence != ++check.sequence || entry.hash != hashOf(entry, check.hash)) {
             return fail(
                 ErrorKind::Storage, QStringLiteral("activity-broken"),
                 Text::tr(
                     "The activity log has been altered: entry %1 does not match the hash chain")
-                    .arg(expected),
+                    .arg(check.sequence),
                 Text::tr("Compare it with a backup of %1").arg(connection.databaseName()));
         }
-        previous = entry.hash;
-        ++expected;
+        check.hash = entry.hash;
     }
-    return {};
+    check.isComplete = check.sequence - first < countMax;
+    return check;
 }
 
 Result<void> Activity::addHistory(const ClusterId& cluster, const HistoryPoint& point)

@@ -5,6 +5,7 @@
 #include "core/store/Database.h"
 
 #include <cstdint>
+#include <limits>
 
 namespace quorate::store {
 
@@ -30,6 +31,21 @@ struct ActivityEntry {
     bool operator==(const ActivityEntry&) const = default;
 };
 
+/// A part of the log. Its bounds are sequences, and do not belong to it.
+struct ActivityRange {
+    std::optional<ClusterId> cluster{}; ///< nullopt: every entry
+    qint64 after = 0;
+    qint64 before = std::numeric_limits<qint64>::max();
+};
+
+/// How far the hash chain has been found intact.
+struct ChainCheck {
+    qint64 sequence = 0;
+    QByteArray hash{};
+    qint64 fileVersion = 0;  ///< when the check began; it changes when another program writes
+    bool isComplete = false; ///< it has reached the newest entry
+};
+
 /// One point of the margin history ("Voters ready, last 24 h").
 struct HistoryPoint {
     TimePoint at{};
@@ -50,11 +66,16 @@ public:
                                            const std::optional<ClusterId>& cluster,
                                            const QString& kind, const Text& text,
                                            const std::optional<StepMark>& step = {});
-    [[nodiscard]] Result<std::vector<ActivityEntry>> activity(int countMax); ///< newest first
+    /// Newest first.
+    [[nodiscard]] Result<std::vector<ActivityEntry>> activity(int countMax,
+                                                              const ActivityRange& range = {});
     /// All of a cluster's entries from a time on, newest first.
     [[nodiscard]] Result<std::vector<ActivityEntry>> activityOf(const ClusterId& cluster,
                                                                 TimePoint since);
-    [[nodiscard]] Result<void> verifyActivity();
+    /// Continues `check`. A complete one starts again if another program has written to the file.
+    /// Storage "activity-broken" if the log was edited.
+    [[nodiscard]] Result<ChainCheck> verifyActivity(ChainCheck check = {},
+                                                    int countMax = std::numeric_limits<int>::max());
 
     [[nodiscard]] Result<void> addHistory(const ClusterId& cluster,
                                           const HistoryPoint& point); ///< on change and every 5 min

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/activity/ActivityPane.h"
 
-#include "core/service/alert/ActivityFeed.h"
-#include "ui/cluster/ScopeLabel.h"
-#include "ui/cluster/StateWords.h"
+#include "core/service/cluster/ClusterRegistry.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/FilterBar.h"
 #include "ui/common/table/TableView.h"
@@ -11,48 +9,29 @@
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 
-#include <QCheckBox>
+#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace quorate::ui {
 namespace {
 
-/// ActivityEntry::kind for display.
-QString kindName(const QString& kind)
-{
-    return kind == u"act"       ? ActivityPane::tr("Action")
-           : kind == u"run"     ? ActivityPane::tr("Run")
-           : kind == u"trust"   ? ActivityPane::tr("Trust")
-           : kind == u"connect" ? ActivityPane::tr("Connection")
-           : kind == u"setting" ? ActivityPane::tr("Setting")
-                                : kind;
-}
 SnapshotTableModel<ActivityRow>* makeModel(QObject* parent)
 {
     using Row = ActivityRow;
-    std::vector<Column<Row>> columns;
-    columns.push_back(
-        {.info = {.id = QStringLiteral("time"),
-                  .title = ActivityPane::tr("Time"),
-                  .style = TextStyle::Fixed},
+    std::vector<Column<Row>> columns{
+        {.info = {.id = u"time"_s, .title = ActivityPane::tr("Time"), .style = TextStyle::Fixed},
          .text = [](const Row& row) { return dateTimeText(row.at); },
-         .sortValue =
-             [](const Row& row) { return QVariant(qint64(row.at.time_since_epoch().count())); },
-         .toolTip = [](const Row& row) { return utcText(row.at); }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("cluster"), .title = ActivityPane::tr("Cluster")},
-         .text = [](const Row& row) { return row.cluster; }});
-    columns.push_back({.info = {.id = QStringLiteral("who"), .title = ActivityPane::tr("User")},
-                       .text = [](const Row& row) { return row.actor; }});
-    columns.push_back({.info = {.id = QStringLiteral("kind"), .title = ActivityPane::tr("Type")},
-                       .text = [](const Row& row) { return kindName(row.kind); }});
-    columns.push_back({.info = {.id = QStringLiteral("text"),
-                                .title = ActivityPane::tr("Description"),
-                                .stretch = true},
-                       .text = [](const Row& row) { return row.text; },
-                       .toolTip = [](const Row& row) { return row.text; }});
+         .sortValue = [](const Row& row) { return QVariant(row.sequence); },
+         .toolTip = [](const Row& row) { return utcText(row.at); }},
+        {.info = {.id = u"cluster"_s, .title = ActivityPane::tr("Cluster")}, .text = &Row::cluster},
+        {.info = {.id = u"who"_s, .title = ActivityPane::tr("User")}, .text = &Row::actor},
+        {.info = {.id = u"kind"_s, .title = ActivityPane::tr("Type"), .spare = 1},
+         .text = &Row::kind},
+        {.info = {.id = u"text"_s, .title = ActivityPane::tr("Description"), .stretch = true},
+         .text = &Row::text,
+         .toolTip = &Row::text}};
     return new SnapshotTableModel<Row>(
-        std::move(columns), [](const Row& row) { return row.id; }, parent);
+        std::move(columns), [](const Row& row) { return QString::number(row.sequence); }, parent);
 }
 
 } // namespace
@@ -60,109 +39,141 @@ SnapshotTableModel<ActivityRow>* makeModel(QObject* parent)
 ActivityPane::ActivityPane(const UiContext& context, QWidget* parent)
     : Pane(parent)
     , m_context(context)
+    , m_search(context)
 {
     const Theme& theme = context.theme;
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(theme.px(20), theme.px(16), theme.px(20), theme.px(16));
     column->setSpacing(theme.px(12));
-    m_scope = new ScopeLabel(context, this);
-    column->addWidget(m_scope);
     m_notice = new NoticeBar(theme, this);
     m_notice->setObjectName(QStringLiteral("activityNotice"));
     column->addWidget(m_notice);
     m_filter = new FilterBar(theme, this);
-    m_filter->setPlaceholder(tr("Filter activity"));
-    m_onlyThis = new QCheckBox(tr("Only this cluster"), this);
-    m_onlyThis->setObjectName(QStringLiteral("onlyThisCheck"));
-    m_filter->addWidget(m_onlyThis);
+    m_filter->setPlaceholder(tr("Search activity"));
+    m_extent = new TextLabel(theme, TextStyle::Body, {}, this, Tone::Muted);
+    m_extent->setObjectName(QStringLiteral("activityExtent"));
+    m_filter->addWidget(m_extent);
+    m_older = new QPushButton(tr("Show older entries"), this);
+    m_older->setObjectName(QStringLiteral("olderActivityButton"));
+    m_filter->addWidget(m_older);
     column->addWidget(m_filter);
-    auto* card = new Card(theme, {}, this, Card::Padding::Flush);
-    m_model = makeModel(this);
-    m_table = new TableView(theme, card);
-    m_table->setObjectName(QStringLiteral("activityTable"));
-    m_table->setAccessibleName(tr("Activity"));
-    m_table->setTable(m_model);
-    m_table->rememberLayout(context.settings, QStringLiteral("activity"));
-    m_table->sortByColumn(0, Qt::DescendingOrder);
-    m_table->setEmptyText(
-        tr("No activity yet."),
-        tr("Every change made with Quorate on this computer is listed with its time and user."));
-    card->add(m_table, 1);
-    column->addWidget(card, 1);
+    column->addWidget(makeTable(), 1);
     m_selected = new TextLabel(theme, TextStyle::Body, {}, this);
     m_selected->setObjectName(QStringLiteral("activityText"));
     m_selected->setWordWrap(true);
     column->addWidget(m_selected);
+    m_nextStep.setSingleShot(true);
+    connect(&m_nextStep, &QTimer::timeout, this, &ActivityPane::refresh);
     connect(m_table, &TableView::selectedIdsChanged, this, &ActivityPane::showSelected);
-    connect(m_filter, &FilterBar::textChanged, this, [this](const QString& text) {
-        m_context.activity.includeAll();
-        m_table->proxy()->setFilterText(text);
-        m_filter->setCounts(m_table->proxy()->rowCount(), m_model->rowCount());
-    });
+    connect(m_filter, &FilterBar::textChanged, this, &ActivityPane::searchAgain);
     connect(m_filter, &FilterBar::leaveDown, m_table, [this] { m_table->setFocus(); });
-    connect(m_onlyThis, &QCheckBox::toggled, &context.activity, &service::ActivityFeed::includeAll);
-    connect(m_onlyThis, &QCheckBox::toggled, this, &ActivityPane::fill);
-    connect(&context.activity, &service::ActivityFeed::changed, this, [this] {
-        m_filled = false;
-        if (isVisible()) {
-            refresh();
-        }
+    connect(m_older, &QPushButton::clicked, this, [this] {
+        m_table->setFocus();
+        m_search.includeOlder();
+        refresh();
     });
+    connect(&context.activity, &service::ActivityFeed::changed, this, &ActivityPane::refresh);
+    connect(&context.activity, &service::ActivityFeed::verified, this, &ActivityPane::showDamage);
+    connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this, [this] {
+        m_context.activity.look(); // for the name of a cluster that has just been removed
+        searchAgain();
+    });
+    searchAgain();
+}
+
+QWidget* ActivityPane::makeTable()
+{
+    auto* card = new Card(m_context.theme, {}, this, Card::Padding::Flush);
+    m_model = makeModel(this);
+    m_table = new TableView(m_context.theme, card);
+    m_table->setObjectName(QStringLiteral("activityTable"));
+    m_table->setAccessibleName(tr("Activity"));
+    m_table->setTable(m_model);
+    m_table->rememberLayout(m_context.settings, QStringLiteral("activity"));
+    m_table->sortByColumn(0, Qt::DescendingOrder);
+    card->add(m_table, 1);
+    return card;
 }
 
 void ActivityPane::showEvent(QShowEvent* event)
 {
+    const int names = m_model->columnOf(QStringLiteral("cluster"));
+    if (const bool isOfOne = cluster() != nullptr; m_table->isColumnHidden(names) != isOfOne) {
+        m_table->setColumnHidden(names, isOfOne);
+        m_table->fitColumns();
+    }
+    if (m_search.error()) {
+        searchAgain();
+    }
     Pane::showEvent(event);
-    const auto intact = m_context.activity.verify();
-    m_notice->setNotice(
-        Glyph::Triangle, Tone::Warn,
-        intact ? QString()
-               : Text::sentences({intact.error().message, intact.error().cure}).translated());
+    m_context.activity.verify();
 }
 
 void ActivityPane::focusFilter() { m_filter->focusField(); }
 
-void ActivityPane::onOtherCluster() { m_filled = false; }
+void ActivityPane::onOtherCluster() { searchAgain(); }
+
+void ActivityPane::searchAgain()
+{
+    m_search.start(cluster() != nullptr ? std::optional(cluster()->status()->identity.id)
+                                        : std::nullopt,
+                   m_filter->text());
+    refresh();
+}
 
 void ActivityPane::refresh()
 {
-    if (!m_filled) {
-        fill();
+    if (!isVisible()) {
+        return;
+    }
+    if (m_search.step()) {
+        m_model->setRows(m_search.rows());
+        showSelected();
+    }
+    if (m_search.isBusy()) {
+        m_nextStep.start(0);
+    }
+    showExtent();
+    showDamage();
+}
+
+void ActivityPane::showExtent()
+{
+    const bool isPart = m_search.hasUnread() && !m_search.isBusy();
+    const bool isSearching = m_search.isBusy() && m_search.hasWords();
+    const QString searching = isSearching ? tr("Searching older entries…") : QString();
+    m_extent->setText(isPart ? tr("The newest %1 are shown.").arg(numberText(m_model->rowCount()))
+                             : searching);
+    m_older->setVisible(isPart);
+    if (m_search.error()) {
+        m_table->setEmptyText(tr("The activity log cannot be read."), {});
+    } else if (isSearching) {
+        m_table->setEmptyText(searching, {});
+    } else if (m_search.hasWords()) {
+        m_table->setEmptyText(tr("No entry matches your search."),
+                              cluster() != nullptr
+                                  ? tr("All activity of this cluster was searched.")
+                                  : tr("The whole log was searched."));
+    } else {
+        m_table->setEmptyText(tr("No activity yet."),
+                              tr("Every change made with Quorate on this computer is listed with "
+                                 "its time and user."));
     }
 }
 
-void ActivityPane::fill()
+void ActivityPane::showDamage()
 {
-    m_scope->narrowTo(m_onlyThis->isChecked() ? cluster() : nullptr);
-    std::vector<ActivityRow> rows;
-    for (const auto& entry : m_context.activity.entries()) {
-        const bool here = cluster() != nullptr && entry.cluster == cluster()->status()->identity.id;
-        if (m_onlyThis->isChecked() && !here) {
-            continue;
-        }
-        QString name;
-        if (entry.cluster) {
-            auto* service = m_context.clusters.service(*entry.cluster);
-            name = service != nullptr ? clusterName(m_context.clusters, service->status()->identity)
-                                      : entry.cluster->value;
-        }
-        rows.push_back({QString::number(entry.sequence), entry.at, entry.actor, name, entry.kind,
-                        entry.text.translated()});
-    }
-    m_model->setRows(std::move(rows));
-    m_filter->setCounts(m_table->proxy()->rowCount(), m_model->rowCount());
-    m_filled = true;
-    showSelected();
+    const auto& error = m_search.error() ? m_search.error() : m_context.activity.damage();
+    m_notice->setNotice(Glyph::Triangle, Tone::Warn,
+                        error ? Text::sentences({error->message, error->cure}).translated()
+                              : QString());
 }
 
 void ActivityPane::showSelected()
 {
-    const int description = m_model->columnCount() - 1;
-    const QModelIndexList selected = m_table->selectionModel()->selectedRows(description);
-    const bool isOne = selected.size() == 1;
-    m_selected->setText(isOne ? selected.first().data().toString()
-                              : tr("Select an entry to read it in full."));
-    m_selected->setTone(isOne ? Tone::Plain : Tone::Muted);
+    const ActivityRow* row = m_model->find(m_table->chosenId());
+    m_selected->setText(row != nullptr ? row->text : tr("Select an entry to read it in full."));
+    m_selected->setTone(row != nullptr ? Tone::Plain : Tone::Muted);
     m_selected->setVisible(m_model->rowCount() > 0);
 }
 

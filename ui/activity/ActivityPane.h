@@ -1,30 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/activity/ActivitySearch.h"
 #include "ui/cluster/Pane.h"
 #include "ui/common/table/SnapshotTableModel.h"
 
-class QCheckBox;
+#include <QTimer>
+
+class QPushButton;
 
 namespace quorate::ui {
 
 class FilterBar;
 class NoticeBar;
-class ScopeLabel;
 class TableView;
 class TextLabel;
 
-struct ActivityRow {
-    QString id;
-    TimePoint at;
-    QString actor;
-    QString cluster; ///< the cluster's name
-    QString kind;
-    QString text;
-    bool operator==(const ActivityRow&) const = default;
-};
-
-/// The activity of all clusters, or of the chosen one only.
+/// The activity of its cluster. If it has none, that of all clusters.
 class ActivityPane final : public Pane {
     Q_OBJECT
 
@@ -35,21 +27,25 @@ public:
 protected:
     void refresh() override;
     void onOtherCluster() override;
+    void showEvent(QShowEvent* event) override;
 
 private:
-    void showEvent(QShowEvent* event) override;
-    void fill();
+    QWidget* makeTable();
+    void searchAgain();
+    void showExtent();
+    void showDamage();
     void showSelected();
 
     const UiContext& m_context;
-    ScopeLabel* m_scope = nullptr;
+    ActivitySearch m_search;
+    QTimer m_nextStep;
     NoticeBar* m_notice = nullptr;
     FilterBar* m_filter = nullptr;
-    QCheckBox* m_onlyThis = nullptr;
+    TextLabel* m_extent = nullptr; ///< says so while the rows are not all
+    QPushButton* m_older = nullptr;
     TableView* m_table = nullptr;
     TextLabel* m_selected = nullptr; ///< the full text of the selected entry
     SnapshotTableModel<ActivityRow>* m_model = nullptr;
-    bool m_filled = false; ///< the rows match the current log
 };
 
 } // namespace quorate::ui

@@ -24,6 +24,7 @@ struct StateMark {
 /// The cluster's display name. Includes its address if another known cluster has the same name.
 [[nodiscard]] QString clusterName(service::ClusterRegistry& clusters,
                                   const ClusterIdentity& identity);
+[[nodiscard]] QString removedClusterName(const QString& name); ///< "edge (removed)"
 [[nodiscard]] StateMark markOf(const quorum::Assessment& assessment);
 [[nodiscard]] StateMark markOf(const quorum::NodeLabel& label);
 /// "✓ Ready", "⟳ Updating", "◌ Unreachable", "✕ Down": what we know, and how.

@@ -4,42 +4,53 @@
 #include "core/store/Store.h"
 
 #include <QObject>
+#include <QTimer>
 
 #include <functional>
+#include <map>
 
 namespace quorate::service {
 
-/// Caches the newest entries of the activity log. `look` reads only new entries, including those
-/// written by other processes (the command line).
+/// The window's way to the activity log, which other processes (the command line) add to as well.
 class ActivityFeed final : public QObject {
     Q_OBJECT
 public:
-    /// Returns at most `countMax` entries, newest first.
-    using Read = std::function<std::vector<store::ActivityEntry>(int countMax)>;
-    using Verify = std::function<Result<void>()>;
-    static constexpr int kEntriesMax =
-        2000; ///< what a table shows at once; older ones stay in the store
+    using Entries = std::vector<store::ActivityEntry>; ///< newest first
+    /// As in store::Activity.
+    using Read = std::function<Result<Entries>(int countMax, const store::ActivityRange&)>;
+    using Verify = std::function<Result<store::ChainCheck>(const store::ChainCheck&, int countMax)>;
+    /// Entries that are read in one turn of the event loop; they take a few milliseconds.
+    static constexpr int kSlice = 500;
 
-    explicit ActivityFeed(Read read, Verify verify = {});
-    /// Reads the whole log and checks its hash chain. Storage "activity-broken" if it was edited.
-    [[nodiscard]] Result<void> verify() const { return m_verify ? m_verify() : Result<void>(); }
-    [[nodiscard]] const std::vector<store::ActivityEntry>& entries() const
-    {
-        return m_entries;
-    } ///< newest first
-    /// Reads just one row if nothing is new. Visible windows call it once a second.
+    explicit ActivityFeed(Read read = {}, Verify verify = {}); ///< without `read`, an empty log
+
+    /// Reads one row. Visible windows call it once a second.
     void look();
-    /// From now on, `entries` has the older ones too. For a search.
-    void includeAll();
+    [[nodiscard]] qint64 newest() const { return m_newest; } ///< its sequence, at the last look
+    [[nodiscard]] Result<Entries> read(int countMax, const store::ActivityRange& range) const;
+    /// Enough for an overview. Valid until the next look.
+    [[nodiscard]] const Entries& recentOf(const ClusterId& cluster);
+    /// The name that a cluster had when it was removed; empty if the log does not say.
+    [[nodiscard]] QString formerName(const ClusterId& cluster);
+
+    /// Checks the hash chain, a slice at a time, as far as it may have changed since the last
+    /// check.
+    void verify();
+    /// What the last check found: Storage "activity-broken" if the log was edited.
+    [[nodiscard]] const std::optional<Error>& damage() const { return m_damage; }
 
 Q_SIGNALS:
     void changed();
+    void verified();
 
 private:
     Read m_read;
     Verify m_verify;
-    std::vector<store::ActivityEntry> m_entries;
-    int m_countMax = kEntriesMax;
+    qint64 m_newest = 0;
+    std::map<ClusterId, Entries> m_recent;
+    store::ChainCheck m_check;
+    std::optional<Error> m_damage;
+    QTimer m_nextSlice;
 };
 
 } // namespace quorate::service

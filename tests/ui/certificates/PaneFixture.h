@@ -109,7 +109,7 @@ protected:
     fixtures::FixtureRegistry clusters{{fixtures::gatewayProd(), fixtures::hostAccess()}};
     fixtures::FixtureUpgradeService upgrades;
     fixtures::FixtureRunService runs;
-    service::ActivityFeed activity{[](int) { return std::vector<store::ActivityEntry>(); }};
+    service::ActivityFeed activity;
     service::Attention attention{clusters, runs, clock};
     service::Timeline timeline{clusters, runs, clock, {}};
     fixtures::FixtureCertificateService certificates;

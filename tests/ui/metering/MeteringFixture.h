@@ -129,7 +129,7 @@ protected:
     fixtures::FixtureRegistry clusters{{fixtures::gatewayProd()}};
     fixtures::FixtureUpgradeService upgrades;
     fixtures::FixtureRunService runs;
-    service::ActivityFeed activity{[](int) { return std::vector<store::ActivityEntry>(); }};
+    service::ActivityFeed activity;
     test::TempDir home;
     service::Attention attention{clusters, runs, clock};
     service::Timeline timeline{clusters, runs, clock, service::Timeline::Keep{}};

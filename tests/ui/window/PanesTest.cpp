@@ -258,16 +258,6 @@ TEST_F(Panes, ARunThatCannotBeReadKeepsTheWizardClosedUntilItIsGivenUp)
 TEST_F(Panes, WhatIsAboutAllClustersSaysSo)
 {
     openUnpainted(fixtures::gatewayProd(), {fixtures::keysEmea()});
-    window->showPane(QStringLiteral("activityPane"));
-    const auto* scope =
-        find<QWidget>("activityPane")->findChild<QLabel*>(QStringLiteral("scopeLabel"));
-    ASSERT_NE(scope, nullptr);
-    EXPECT_TRUE(scope->isVisible());
-    EXPECT_EQ(scope->text(), QStringLiteral("All clusters"));
-    find<QAbstractButton>("onlyThisCheck")->setChecked(true);
-    EXPECT_EQ(
-        find<QWidget>("activityPane")->findChild<QLabel*>(QStringLiteral("scopeLabel"))->text(),
-        QStringLiteral("gateway-prod"));
     window->showPane(QStringLiteral("upgradePane"));
     const auto titles = find<QWidget>("upgradePane")->findChildren<Card*>();
     EXPECT_TRUE(std::ranges::any_of(titles, [](const Card* card) {

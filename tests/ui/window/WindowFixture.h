@@ -10,6 +10,7 @@
 #include "core/service/alert/ActivityFeed.h"
 #include "core/service/alert/Timeline.h"
 #include "core/service/history/ReportGlue.h"
+#include "tests/fixtures/FixtureActivity.h"
 #include "tests/fixtures/FixtureRuns.h"
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/ui/common/DialogsFake.h"
@@ -173,16 +174,14 @@ protected:
     fixtures::FixtureUpgradeService upgrades;
     fixtures::FixtureRunService runs;
     std::vector<store::ActivityEntry> log; ///< newest first
-    std::vector<int> logReads;             ///< how much was asked of it
-    Result<void> logCheck;
-    service::ActivityFeed activity{
-        [this](int countMax) {
-            logReads.push_back(countMax);
-            const auto count = std::min(log.size(), static_cast<size_t>(countMax));
-            return std::vector<store::ActivityEntry>(
-                log.begin(), log.begin() + static_cast<std::ptrdiff_t>(count));
-        },
-        [this] { return logCheck; }};
+    qsizetype entriesRead = 0;
+    Result<store::ChainCheck> logCheck = store::ChainCheck{.isComplete = true};
+    service::ActivityFeed activity{[this](int countMax, const store::ActivityRange& range) {
+                                       auto found = fixtures::activityIn(log, countMax, range);
+                                       entriesRead += std::ssize(found);
+                                       return found;
+                                   },
+                                   [this](const store::ChainCheck&, int) { return logCheck; }};
     Result<service::EvidenceIdentity> evidence = service::EvidenceIdentity{};
     std::vector<store::Incident> incidents; ///< of before the program was started
     bool atHome = false;                    ///< as the program opens: not on the first cluster
