@@ -8,6 +8,7 @@ quorate_library(NAME scenes
     NodeScenes.cpp
     PodScenes.cpp
     ProductScenes.cpp
+    RunListScenes.cpp
     Scenes.cpp
     TroubleScenes.cpp
   LINKS quorate::ui_shell quorate::fixtures quorate::procedure Qt6::Widgets quorate::ui_metering LibArchive::LibArchive)

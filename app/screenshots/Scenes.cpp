@@ -5,6 +5,7 @@
 #include "core/domain/PlatformFacts.h"
 #include "core/procedure/load/Loader.h"
 #include "core/service/history/ReportGlue.h"
+#include "tests/fixtures/FixtureActivity.h"
 #include "tests/fixtures/ManyWorkers.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/connect/HostsPage.h"
@@ -29,7 +30,7 @@ namespace {
 using fixtures::gatewayProd;
 using Page = ui::UpgradeController::Page;
 
-std::vector<store::ActivityEntry> activityOf(int countMax)
+std::vector<store::ActivityEntry> activityOf(int countMax, const store::ActivityRange& range)
 {
     const auto entry = [](qint64 number, int minutesAgo, const char* kind, const Text& text) {
         store::ActivityEntry made;
@@ -43,13 +44,12 @@ std::vector<store::ActivityEntry> activityOf(int countMax)
     };
     const Text staging = Text::tr("Stage %1 on %n nodes", "Stage %1 on %n node", 3)
                              .arg(QStringLiteral("mss-appliance-14.2.0"));
-    std::vector<store::ActivityEntry> entries{
+    const std::vector<store::ActivityEntry> entries{
         entry(3, 11, "act", Text::tr("%1: completed").arg(staging)),
         entry(2, 52, "act", Text::tr("%1: done").arg(Text::tr("Create and download a backup"))),
         entry(1, 1212, "act",
               Text::tr("%1: done").arg(actTitleOn(act::ClearLogs{}, QStringLiteral("node-3"))))};
-    entries.resize(std::min(entries.size(), static_cast<size_t>(countMax)));
-    return entries;
+    return fixtures::activityIn(entries, countMax, range);
 }
 
 /// The overnight incidents for the home screen.
@@ -416,8 +416,10 @@ Stage::Stage(ui::Theme& shown, std::vector<service::ClusterStatus> statuses)
               .userName = QStringLiteral("ops1"),
               .certificates = &certificates,
               .exchanges = &exchanges}
-    , window(std::make_unique<ui::MainWindow>(context))
+    , updates(std::make_unique<service::UpdateWatch>(clusters, upgrades, runs, clock))
 {
+    context.updates = updates.get();
+    window = std::make_unique<ui::MainWindow>(context);
     dialogs.setParent(window.get());
     window->setAttribute(Qt::WA_DontShowOnScreen);
     if (!clusters.clusters().empty()) {
@@ -452,6 +454,7 @@ std::vector<Scene> catalogue()
         paneScene("nodes", "nodesPane", gatewayProd),
         paneScene("upgrade-start", "upgradePane", gatewayProd),
         paneScene("activity", "activityPane", gatewayProd),
+        paneScene("activity-all", "allActivityPane", gatewayProd),
         wizardScene("wizard-package", Page::Package),
         wizardScene("wizard-method", Page::Method),
         wizardScene("wizard-plan", Page::Plan),
@@ -503,8 +506,8 @@ std::vector<Scene> catalogue()
                           return stage->window->findChild<QDialog*>();
                       }});
     for (auto part :
-         {runScenes(), certificateScenes(), podScenes(), productScenes(), troubleScenes(),
-          meteringScenes(), sshScenes(), nodeScenes(), connectScenes()}) {
+         {runScenes(), runListScenes(), certificateScenes(), podScenes(), productScenes(),
+          troubleScenes(), meteringScenes(), sshScenes(), nodeScenes(), connectScenes()}) {
         std::ranges::move(part, std::back_inserter(scenes));
     }
     return scenes;

@@ -56,6 +56,7 @@ struct Scene {
 [[nodiscard]] std::vector<Scene> troubleScenes();     ///< part of catalogue()
 [[nodiscard]] std::vector<Scene> meteringScenes();    ///< part of catalogue()
 [[nodiscard]] std::vector<Scene> productScenes();     ///< part of catalogue()
+[[nodiscard]] std::vector<Scene> runListScenes();     ///< part of catalogue()
 
 /// Lets the answers for the open wizard arrive; scenes have no event loop of their own.
 void settleWizard(Stage& stage);

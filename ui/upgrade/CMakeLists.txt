@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME ui_upgrade
   SOURCES
+    list/RunListing.cpp
+    list/RunRow.cpp
+    list/RunTable.cpp
+    list/RunTable.h
     plan/CheckList.cpp
     plan/CheckList.h
     plan/Lanes.cpp
