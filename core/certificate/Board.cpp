@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/certificate/Board.h"
 
+#include "core/certificate/BoardOrder.h"
 #include "core/certificate/ChainVerdict.h"
 #include "core/certificate/Revocation.h"
 #include "core/certificate/RevocationList.h"
@@ -189,14 +190,6 @@ BoardRow issuerRow(const BoardRow& server, const Certificate& issuer, bool isNee
 }
 
 /// Sort key: expired, expiring and rejected first, then unknown, then the rest.
-auto orderOf(const BoardRow& row)
-{
-    const bool isUrgent =
-        row.urgency == Urgency::Ended || row.urgency == Urgency::Soon || refusalOf(row) != nullptr;
-    const int rank = isUrgent ? 0 : row.urgency == Urgency::Unknown ? 1 : 2;
-    return std::tuple(rank, row.endsAt, row.place.cluster, row.place.endpoint, row.address);
-}
-
 } // namespace
 
 int daysUntil(TimePoint end, TimePoint now)
@@ -416,7 +409,7 @@ std::vector<BoardRow> withIssuers(std::vector<BoardRow> rows, TimePoint now)
 std::vector<BoardRow> arranged(std::vector<BoardRow> rows)
 {
     compare(rows);
-    std::ranges::stable_sort(rows, std::less{}, orderOf);
+    sortRows(rows);
     return rows;
 }
 

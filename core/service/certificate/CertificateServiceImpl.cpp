@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/certificate/CertificateServiceImpl.h"
 
+#include "core/certificate/BoardOrder.h"
 #include "core/certificate/LastKnown.h"
 #include "core/certificate/Read.h"
 #include "core/certificate/Request.h"
@@ -93,54 +94,80 @@ Async<BoardPtr> CertificateServiceImpl::look()
 {
     m_waiting.emplace_back();
     const Async<BoardPtr> answer = m_waiting.back().future();
-    if (m_waiting.size() == 1) {
+    if (!m_scanning) {
         scan();
+    } else if (!m_scanning->empty()) {
+        m_isOutdated = true;
     }
     return answer;
 }
 
-void CertificateServiceImpl::scan()
+void CertificateServiceImpl::scan(std::set<ClusterId> only)
 {
     m_isOutdated = false;
-    BoardRequest request{.clusters = m_clusters.clusters(), .authorities = authorities()};
-    m_scannedNodes.clear();
+    m_changed.clear();
+    BoardRequest request{.clusters = {only.begin(), only.end()}, .authorities = authorities()};
+    if (only.empty()) {
+        m_scannedNodes.clear();
+        request.clusters = m_clusters.clusters();
+        for (const QString& endpoint : endpoints()) {
+            if (const auto parsed = net::parseEndpoint(endpoint)) {
+                request.endpoints.push_back(*parsed);
+            }
+        }
+    }
     for (const ClusterId& id : request.clusters) {
         if (const ClusterService* cluster = m_clusters.service(id)) {
             m_scannedNodes[id] = {cluster->clusterFile().nodes, cluster->status()->nodesReachable};
         }
     }
-    for (const QString& endpoint : endpoints()) {
-        if (const auto parsed = net::parseEndpoint(endpoint)) {
-            request.endpoints.push_back(*parsed);
-        }
-    }
+    m_scanning = std::move(only);
     auto* look = new BoardLook(
         m_clusters, *m_context.clock,
         [this](const BoardPtr& part) { publish(withLastKnown(*part)); }, this);
     deliver(look->start(request), this, [this, look](const Result<BoardPtr>& board) {
         look->deleteLater();
-        if (m_isOutdated) {
-            scan();
-            return;
-        }
-        if (board) {
-            m_lastScan = withLastKnown(**board);
-            publish(m_lastScan);
-            remind();
-        }
-        for (const Resolver<BoardPtr>& out : std::exchange(m_waiting, {})) {
-            out.resolve(board);
-        }
+        endScan(board);
     });
+}
+
+void CertificateServiceImpl::endScan(const Result<BoardPtr>& board)
+{
+    if (m_isOutdated) {
+        scan();
+        return;
+    }
+    if (board) {
+        m_lastScan = withLastKnown(**board);
+    }
+    if (!m_changed.empty()) {
+        scan(m_changed);
+        return;
+    }
+    const bool wasWhole = std::exchange(m_scanning, std::nullopt)->empty();
+    const std::vector<Resolver<BoardPtr>> callers = std::exchange(m_waiting, {});
+    const Result<BoardPtr> answer = board && !wasWhole ? Result<BoardPtr>(m_lastScan) : board;
+    if (board) {
+        publish(m_lastScan);
+        remind();
+    }
+    for (const Resolver<BoardPtr>& out : callers) {
+        out.resolve(answer);
+    }
+}
+
+void CertificateServiceImpl::showAsWaiting()
+{
+    Board board = *m_board;
+    board.waiting = std::max(board.waiting, 1);
+    publish(std::make_shared<const Board>(std::move(board)));
 }
 
 void CertificateServiceImpl::rescan()
 {
     m_isOutdated = true;
     if (m_board->takenAt) {
-        Board board = *m_board;
-        board.waiting = std::max(board.waiting, 1);
-        publish(std::make_shared<const Board>(std::move(board)));
+        showAsWaiting();
         deliver(look(), this, [](const Result<BoardPtr>&) {});
     }
 }
@@ -149,13 +176,19 @@ void CertificateServiceImpl::rescanIfNodesChanged(const ClusterId& id)
 {
     const ClusterService* cluster = m_clusters.service(id);
     const auto scanned = m_scannedNodes.find(id);
-    if (cluster != nullptr && scanned != m_scannedNodes.end()
-        && scanned->second
-               != std::pair(cluster->clusterFile().nodes, cluster->status()->nodesReachable)) {
-        m_scannedNodes.erase(scanned);
-        rescan();
+    if (cluster == nullptr || scanned == m_scannedNodes.end()
+        || scanned->second
+               == std::pair(cluster->clusterFile().nodes, cluster->status()->nodesReachable)) {
+        return;
+    }
+    m_scannedNodes.erase(scanned);
+    m_changed.insert(id);
+    if (!m_scanning) {
+        scan(m_changed);
+        showAsWaiting();
     }
 }
+
 Async<BoardPtr> CertificateServiceImpl::lookAt(BoardRequest request)
 {
     auto* look = new BoardLook(
@@ -171,10 +204,21 @@ Async<BoardPtr> CertificateServiceImpl::lookAt(BoardRequest request)
 
 BoardPtr CertificateServiceImpl::withLastKnown(const Board& board) const
 {
-    return std::make_shared<const Board>(
-        Board{certificate::withLastKnown(board.rows, board.waiting > 0, m_lastScan->rows,
-                                         m_lastScan->takenAt.value_or(TimePoint{})),
-              board.takenAt, board.waiting});
+    const std::set<ClusterId> only = m_scanning.value_or(std::set<ClusterId>());
+    std::vector<certificate::BoardRow> earlier;
+    std::vector<certificate::BoardRow> others;
+    for (const certificate::BoardRow& row : m_lastScan->rows) {
+        (only.empty() || only.contains(ClusterId{row.place.clusterId}) ? earlier : others)
+            .push_back(row);
+    }
+    Board whole{certificate::withLastKnown(board.rows, board.waiting > 0, earlier,
+                                           m_lastScan->takenAt.value_or(TimePoint{})),
+                only.empty() ? board.takenAt : m_lastScan->takenAt, board.waiting};
+    if (!others.empty()) {
+        std::ranges::move(others, std::back_inserter(whole.rows));
+        certificate::sortRows(whole.rows);
+    }
+    return std::make_shared<const Board>(std::move(whole));
 }
 
 void CertificateServiceImpl::publish(BoardPtr board)

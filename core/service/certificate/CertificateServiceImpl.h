@@ -8,6 +8,8 @@
 #include <QTimer>
 
 #include <map>
+#include <set>
+
 namespace quorate::service {
 
 class BoardLook;
@@ -34,19 +36,25 @@ public:
     void rescan() override;
 
 private:
-    void scan();
+    /// Of these clusters only, or else of everything.
+    void scan(std::set<ClusterId> only = {});
+    void endScan(const Result<BoardPtr>& board);
+    void showAsWaiting();
     void rescanIfNodesChanged(const ClusterId& id);
     void publish(BoardPtr board);
-    /// Adds what the last scan knew about the endpoints that `board` could not check.
+    /// Adds what the last scan knew about the endpoints that `board` could not check, and about
+    /// the clusters that this scan leaves out.
     [[nodiscard]] BoardPtr withLastKnown(const Board& board) const;
     void remind();
 
     Context& m_context;
     ClusterRegistry& m_clusters;
     BoardPtr m_board = std::make_shared<const Board>();
-    BoardPtr m_lastScan = m_board;             ///< never partial
-    std::vector<Resolver<BoardPtr>> m_waiting; ///< callers waiting for the current scan
-    bool m_isOutdated = false;                 ///< the current scan must be repeated
+    BoardPtr m_lastScan = m_board;                 ///< never partial
+    std::vector<Resolver<BoardPtr>> m_waiting;     ///< callers waiting for the current scan
+    bool m_isOutdated = false;                     ///< the current scan must be repeated
+    std::optional<std::set<ClusterId>> m_scanning; ///< the argument of the current scan
+    std::set<ClusterId> m_changed;                 ///< since their last scan began
     /// With the number of nodes that responded.
     std::map<ClusterId, std::pair<std::vector<ClusterFileNode>, int>> m_scannedNodes;
     QTimer m_watch;

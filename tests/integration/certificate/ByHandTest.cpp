@@ -85,6 +85,31 @@ TEST_F(ByHand, TheEndOfAnyRunOutdatesTheBoard)
     EXPECT_GT(certificates.board()->waiting, 0);
 }
 
+TEST_F(ByHand, AClusterWhoseNodesHaveChangedIsScannedAlone)
+{
+    fixtures::FixtureRegistry two{{fixtures::gatewayProd(), fixtures::hostAccess()}};
+    const auto moveTo = [&two](int cluster, const QString& host) {
+        two.at(cluster).fileNodes = {
+            {.id = NodeId{host},
+             .address = QUrl(text("https://%1:%2").arg(host).arg(test::freePort()))}};
+    };
+    moveTo(0, text("127.0.0.1"));
+    moveTo(1, text("127.0.0.2"));
+    CertificateServiceImpl watched{context, two};
+    watched.watch();
+    ASSERT_TRUE(test::waitFor(watched.look()));
+    moveTo(0, text("127.0.0.3"));
+    moveTo(1, text("127.0.0.4")); // without a status that would tell of it
+    two.at(0).setStatus(*two.at(0).status());
+    ASSERT_GT(watched.board()->waiting, 0);
+    test::waitUntil([&] { return watched.board()->waiting == 0; });
+    QSet<QString> hosts;
+    for (const certificate::BoardRow& row : watched.board()->rows) {
+        hosts.insert(row.place.host);
+    }
+    EXPECT_EQ(hosts, (QSet{text("127.0.0.2"), text("127.0.0.3")}));
+}
+
 TEST_F(ByHand, TheFilesAreReadyAndTheEndpointsWatchedUntilTheyServeIt)
 {
     const ClusterId cluster = clusters.at(0).status()->identity.id;
