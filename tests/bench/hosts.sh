@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Measures Quorate against Ansible and plain ssh on lab hosts. README.md describes the method.
-# Usage: hosts.sh [upgrade|status|poll|staging|watch|major|commands]…
+# Usage: hosts.sh [upgrade|status|poll|staging|watch|major|commands|all-status|all-updates]…
 source "$(dirname "$0")/../hosts/lib.sh"
 source "$(dirname "$0")/../hosts/requests.sh"
 
@@ -204,6 +204,8 @@ source "$source_dir/tests/bench/hosts-load.sh"
 source "$source_dir/tests/bench/hosts-major.sh"
 # shellcheck source=tests/bench/hosts-commands.sh
 source "$source_dir/tests/bench/hosts-commands.sh"
+# shellcheck source=tests/bench/estate/lab.sh
+source "$source_dir/tests/bench/estate/lab.sh"
 
 if ! reason=$("$lab_script" check 2>&1) || ! { reason="Ansible is not installed" && command -v ansible-playbook >/dev/null; }; then
   row "Hosts over SSH, against Ansible and plain ssh" "" "" "" "" "skipped: ${reason#lab: }"

@@ -307,6 +307,9 @@ connect() { # system [options…]
 # Three hosts with the unit `app`, which does nothing. It is the cheapest cluster for a case that needs no database.
 start_idle_service() {
   start_lab 3
+  add_idle_service
+}
+add_idle_service() {
   on_each "$hosts" 'printf "%s\n" "[Service]" "ExecStart=/bin/sleep infinity" "[Install]" WantedBy=multi-user.target \
     >/etc/systemd/system/app.service
     systemctl -q enable --now app'
