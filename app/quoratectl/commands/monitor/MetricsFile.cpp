@@ -20,12 +20,12 @@ Result<void> MetricsFile::write()
 {
     service::ClusterRegistry& registry = m_services.clusters();
     m_backups.keepUp();
+    const service::DistinctNames names(registry);
     std::vector<service::MeasuredCluster> clusters;
     for (const ClusterId& id : registry.clusters()) {
         const service::StatusPtr status = registry.service(id)->status();
         const auto* backups = m_backups.of(id);
-        clusters.push_back({service::distinctName(registry, status->identity), status,
-                            m_services.updates().of(id),
+        clusters.push_back({names.of(status->identity), status, m_services.updates().of(id),
                             backups != nullptr ? *backups : std::vector<product::Backup>()});
     }
     return saveFile(m_path,
