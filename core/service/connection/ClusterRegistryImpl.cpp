@@ -440,7 +440,10 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
         return {};
     }
     const auto unfinished = m_context.store.journal().index().unfinished(id);
-    if (unfinished && !unfinished->empty()) { // also a scheduled run, which is not active yet
+    if (!unfinished) {
+        return fail(unfinished.error());
+    }
+    if (!unfinished->empty()) { // also a scheduled run, which is not active yet
         return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
                     Text::tr("This cluster has an unfinished run"),
                     Text::tr("Wait for the run to finish, or cancel it"));
