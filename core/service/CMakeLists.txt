@@ -150,6 +150,7 @@ quorate_library(NAME service
     history/CurrentRuns.cpp
     history/ReportGlue.cpp
     history/RunBook.cpp
+    history/RunExport.cpp
     history/RunSearch.cpp
     history/RunUpkeep.cpp
     plan/Admission.cpp

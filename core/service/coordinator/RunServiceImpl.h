@@ -3,6 +3,7 @@
 
 #include "core/service/coordinator/LeftLeases.h"
 #include "core/service/coordinator/RunAdmission.h"
+#include "core/service/history/RunExport.h"
 #include "core/service/history/RunSearch.h"
 #include "core/service/history/RunUpkeep.h"
 #include "core/service/runner/Runner.h"
@@ -92,7 +93,7 @@ public:
     }
     [[nodiscard]] Async<QStringList> exportReport(RunId id, QString folder) override
     {
-        return m_book.exportReport(id, folder, m_pool);
+        return exportRunReport(m_context, m_book, m_pool, id, folder);
     }
     [[nodiscard]] bool wasGivenUp(const ClusterId& cluster) const override
     {
@@ -100,7 +101,7 @@ public:
     }
     [[nodiscard]] QString reportHtml(const RunId& id) const override
     {
-        return m_book.reportHtml(id);
+        return runReportHtml(m_context, m_book, id);
     }
 
 private:

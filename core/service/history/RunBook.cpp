@@ -10,11 +10,9 @@
 #include "core/run/SnapshotJson.h"
 #include "core/service/ProcessLock.h"
 #include "core/service/history/CurrentRuns.h"
-#include "core/service/history/ReportGlue.h"
 #include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/run/RunEffects.h"
 
-#include <QDir>
 #include <QFile>
 #include <QJsonDocument>
 #include <QUuid>
@@ -26,31 +24,6 @@
 namespace quorate::service {
 
 namespace {
-
-/// Early enough for the run and those linked to it. The archive narrows it to each run.
-TimePoint activityStart(const ReportInput& input)
-{
-    TimePoint first = TimePoint::max();
-    for (const run::JournalRecord& record : input.journal) {
-        first = std::min(first, record.at);
-    }
-    first -= std::chrono::days(1);
-    for (const ReportInput& linked : input.linked) {
-        first = std::min(first, activityStart(linked));
-    }
-    return first;
-}
-
-/// Never overwrites an existing report: the run gets its own subfolder instead.
-QString ownFolder(const QString& folder, const RunId& id)
-{
-    const QDir into(folder);
-    const bool isTaken = into.exists(QStringLiteral("report.html"))
-                         || into.exists(QStringLiteral("report.pdf"))
-                         || into.exists(QStringLiteral("report.json"))
-                         || into.exists(QStringLiteral("evidence.zip"));
-    return isTaken ? into.filePath(QStringLiteral("run-") + id.value) : folder;
-}
 
 template <typename View>
 std::shared_ptr<const View> withRestored(const store::RunRow& row,
@@ -698,45 +671,6 @@ Result<ReportInput> RunBook::reportOf(const RunId& id) const
         }
     }
     return input;
-}
-
-Async<QStringList> RunBook::exportReport(RunId id, QString folder, Pool& pool)
-{
-    auto read = reportOf(id);
-    if (!read) {
-        return ready<QStringList>(fail(std::move(read).error()));
-    }
-    if (!m_context.reports) {
-        return ready<QStringList>(fail(ErrorKind::Precondition, QStringLiteral("no-reports"),
-                                       Text::tr("This build does not support reports")));
-    }
-    ReportInput input = *std::move(read);
-    auto activity = m_context.store.log().activityOf(input.row.cluster, activityStart(input));
-    if (!activity) {
-        return ready<QStringList>(fail(std::move(activity).error()));
-    }
-    input.activity = *std::move(activity);
-    const Resolver<QStringList> out;
-    deliver(evidenceKey(m_context.secrets, m_context.actor(), m_context.clock->now()), &m_service,
-            [this, &pool, out, folder = ownFolder(folder, id),
-             input = std::move(input)](const Result<EvidenceKey>& key) mutable {
-                input.signer = key ? key->signer : nullptr;
-                input.unsignedBecause = key ? key->unsignedBecause : key.error().message;
-                if (input.signer) {
-                    rememberSigner(m_context.store, *input.signer);
-                }
-                auto work = [input = std::move(input), folder, reports = m_context.reports](
-                                const std::stop_token&) { return reports->write(input, folder); };
-                deliver(pool.run<QStringList>(std::move(work), {}), &m_service,
-                        [out](Result<QStringList> paths) { out.resolve(std::move(paths)); });
-            });
-    return out.future();
-}
-
-QString RunBook::reportHtml(const RunId& id) const
-{
-    const auto input = reportOf(id);
-    return input && m_context.reports ? m_context.reports->html(*input) : QString();
 }
 
 } // namespace quorate::service

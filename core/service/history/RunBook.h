@@ -82,8 +82,8 @@ public:
     [[nodiscard]] std::vector<RunId> damagedRuns(const ClusterId& cluster) const;
     [[nodiscard]] bool wasGivenUp(const ClusterId& cluster) const;
     [[nodiscard]] Result<void> confirmRestored(const RunId& id);
-    [[nodiscard]] Async<QStringList> exportReport(RunId id, QString folder, Pool& pool);
-    [[nodiscard]] QString reportHtml(const RunId& id) const;
+    /// With its rollbacks, or the run that it rolls back. Lacks the activity and the signer.
+    [[nodiscard]] Result<ReportInput> reportOf(const RunId& id) const;
     /// The run's plan, with the sources of its texts.
     [[nodiscard]] Result<procedure::Plan> storedPlan(const store::RunRow& row) const;
     /// Gives the plan of an earlier release the work of its procedure.
@@ -101,7 +101,6 @@ private:
     [[nodiscard]] std::vector<RunSummaryPtr> rollbacksOf(const Entry& entry) const;
     [[nodiscard]] Result<void> readRestored(Entry& entry);
     [[nodiscard]] Result<ReportInput> reportOfOne(const RunId& id) const;
-    [[nodiscard]] Result<ReportInput> reportOf(const RunId& id) const;
 
     Context& m_context;
     run::Journal& m_journal;

@@ -5,6 +5,7 @@
 #include "core/run/InspectionText.h"
 #include "core/run/SnapshotJson.h"
 #include "ui/common/table/TableView.h"
+#include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/QuorumBanner.h"
 #include "ui/upgrade/UpgradePane.h"
@@ -130,6 +131,21 @@ TEST_F(RunRecovery, ASuccessfulRunStillSaysThatQuorumWasLost)
     EXPECT_TRUE(list->selectionAsText().contains(u"Quorum was lost"));
     EXPECT_EQ(run::summaryFromJson(run::summaryToJson(view)).value().quorumNotice,
               view.quorumNotice);
+}
+
+TEST_F(RunRecovery, AClustersListSaysThatItHasOnlyTheNewestRuns)
+{
+    run::RunView view = fixtures::runSucceeded();
+    for (int number = 0; number < 50; ++number) {
+        view.id = RunId{QString::number(number)};
+        runs.add(view);
+    }
+    view.id = RunId{QStringLiteral("newest")};
+    show(view);
+    press("allRunsButton");
+    EXPECT_EQ(find<TableView>("runTable")->model()->rowCount(), 50);
+    EXPECT_TRUE(find<TextLabel>("runsNote")->isVisible());
+    EXPECT_TRUE(find<TextLabel>("runsNote")->text().contains(u"newest 50 of 51 runs"));
 }
 
 TEST_F(RunRecovery, APatchWithABlockedFixIsNoPlainSuccess)

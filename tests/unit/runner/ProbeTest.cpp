@@ -295,6 +295,25 @@ TEST(Availability, SaysThatClientsWereStillFailingAtTheEnd)
     }
 }
 
+TEST(Availability, AListSaysServedOnlyForWhatWasMeasured)
+{
+    const auto at = [](int seconds) { return TimePoint(Seconds(seconds)); };
+    const auto brief = [&at](std::vector<run::ProbeSpan> spans) {
+        run::RunView view;
+        view.startedAt = at(0);
+        view.endedAt = at(9);
+        view.probe = {u"Reads"_s, std::move(spans)};
+        return run::briefAvailability(view, at(9)).english().toStdString();
+    };
+    EXPECT_EQ(brief({}), "");
+    EXPECT_EQ(brief({{at(0), at(9)}}), "Served");
+    EXPECT_EQ(brief({{at(0), at(5)}}), "Served when tested");
+    EXPECT_EQ(brief({{at(0), at(1)}, {at(1), at(8), false}, {at(8), at(9)}}),
+              "Interrupted for 7.0 s");
+    EXPECT_EQ(brief({{at(0), at(8), false}, {at(8), at(9)}}), "Interrupted for at least 8.0 s");
+    EXPECT_EQ(brief({{at(0), at(1)}, {at(1), at(9), false}}), "Not served when last tested");
+}
+
 TEST(Availability, SaysThatAnOutageBeganBeforeTheProbe)
 {
     const auto at = [](int seconds) { return TimePoint(Seconds(seconds)); };
