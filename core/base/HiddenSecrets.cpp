@@ -8,14 +8,18 @@
 namespace quorate {
 namespace {
 
-/// The first group is kept. LABEL ends a secret's name, and VALUE rules out flags.
+/// The first group is kept. LABEL ends a secret's name, VALUE rules out flags, and USER comes
+/// before "name:password".
 QRegularExpression secretAfter(const char* pattern)
 {
     const QLatin1String label("(?:pass(?:word|wd|phrase)|(?:require|[_.-])pass|_pwd|secret|token|"
-                              "(?:master|sst_|api[._])auth|"
+                              "(?:master|sst_|api[._]|cli_)auth|"
                               "(?:api|access|secret|private|certificate)[_-]?key|-key-data)");
     const QLatin1String value(R"((?!(?:yes|no|true|false|null)(?![^\s)])))");
+    const QLatin1String user(
+        R"((?<!\S)(?:(?-i:-[fsSkLvi]{0,8})u[\s=]*|--user[\s=]+|(?-i:[A-Z]+_USER=)))");
     return QRegularExpression(QString::fromLatin1(pattern)
+                                  .replace(QLatin1String("USER"), user)
                                   .replace(QLatin1String("LABEL"), label)
                                   .replace(QLatin1String("VALUE"), value),
                               QRegularExpression::CaseInsensitiveOption
@@ -39,8 +43,8 @@ QString hiddenSecrets(QString text)
         secretAfter(R"re((\bstats +auth +[^\s:]+:|\binsecure-password +)[^\s"]+)re"),
         secretAfter(R"re((\b(?:mysql|mariadb)[\w-]* [^\n]*?(?<= )(?-i:-p))[^\s"]+)re"),
         secretAfter(
-            R"re((\b(?:(?:redis|valkey|keydb)-cli\b[^\n]*? (?:-a|--pass)|(?:mongo|mongosh|sshpass|cqlsh|rabbitmqadmin)\b(?= )[^\n]*? -p|ldap\w+(?= )[^\n]*? -w) +)(?:\\".*?\\"|'[^'\n]*'|[^\s"]+|"[^"\n,}\]][^"\n]*"))re"),
-        secretAfter(R"re(((?<!\S)(?:-u|--user)[\s=]+(["'])[\w.@-]+:)[^\n]+?(?=\2))re"),
+            R"re((\b(?:(?:redis|valkey|keydb)-cli\b[^\n]*? (?:-a|--pass)|(?:mongo|mongosh|sshpass|cqlsh|rabbitmqadmin|sqlcmd)\b(?= )[^\n]*? -p|ldap\w+(?= )[^\n]*? -w) +)(?:\\".*?\\"|'[^'\n]*'|[^\s"]+|"[^"\n,}\]][^"\n]*"))re"),
+        secretAfter(R"re((USER(["'])[\w.@-]+:)[^\n]+?(?=\2))re"),
         secretAfter(R"re(((?<!-)--[\w-]*LABEL +(["']))[^\n]+?(?=\2))re"),
         secretAfter(R"re((LABEL\\" *: *\\").+?(?=\\"))re"),
         secretAfter(
@@ -51,8 +55,8 @@ QString hiddenSecrets(QString text)
             R"re((LABEL(?:=|: +| += +))(?![|>][+-]?\r?$)VALUE(?:''[^'\s][^'\n]*''|'(?:''|[^'\n])*'|\\".*?\\"|"(?![,}\]])[^"\n]*"|(?:[^\s"'&\\]|\\(?![nrt"\\])|&(?![\w.-]+=))++))re"),
         secretAfter(
             R"re((://[^\s/:"]*:)(?!\d+[/,])(?:[^\s"]+?(?=@[^\s"@]*(?:[\s",/]|$))|[^\s"]*+(*SKIP)(*F)))re"),
-        secretAfter(R"re(((?<!\S)(?:-u|--user)[\s=]+["']?[\w.@-]+:)[^\s"']+)re"),
-        secretAfter(R"((\b(?:bearer|authorization"?: *"?(?:basic|token)) +)[\w.~+/=-]{8,})"),
+        secretAfter(R"re((USER["']?[\w.@-]+:)[^\s"']+)re"),
+        secretAfter(R"((\b(?:bearer|authorization"?: *"?(?:basic|token|apikey)) +)[\w.~+/=-]{8,})"),
         secretAfter(R"((https?://)[\w-]{20,}(?=@))"),
         secretAfter(R"(()\beyJ[\w-]{8,}\.[\w.-]+)"),
     };

@@ -84,3 +84,10 @@ installed_with_times() {
     $1 == "@" { sub(/^0:/, "", $3); if ($4 > time[$2, $3]) time[$2, $3] = $4; next }
     { name = $1; sub(/:.*/, "", name); print "installed=" $0 (NF == 2 ? " @" time[name, $2] : "") }' /proc/stat -
 }
+
+# FOLDER, which is /etc. Amazon Linux 2023 shows only the packages of the release that it is locked to, which never change.
+release_lock_facts() {
+  grep -qs '^PLATFORM_ID="*platform:al2023' "$1/os-release" || return 0
+  grep -qsx latest "$1/dnf/vars/releasever" ||
+    echo "stale=dnf is locked to one release of Amazon Linux. To see fixes, write latest into /etc/dnf/vars/releasever"
+}

@@ -234,6 +234,7 @@ updates_facts() (
   echo "kernel=$(uname -r)"
   echo "reboot=$(reboot_reason)"
   package_manager >/dev/null && index_facts && "$@" || exit
+  [ -z "${q_surveys-}" ] || release_lock_facts /etc
   if [ -n "${q_surveys-}" ]; then installed_with_times; else installed_versions | sed 's/^/installed=/'; fi
 )
 

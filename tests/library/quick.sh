@@ -353,6 +353,16 @@ TEXT
   equal "$(echo "$said" | sort | xargs)" 'advisory=python3.14-libs:i686 2:3.14.2-1.fc44 FEDORA-2026-0a1b Important advisory=tzdata 2026c-1.fc44 FEDORA-2026-9f8e cve=FEDORA-2026-0a1b CVE-2026-1001 CVE-2026-1002'
 }
 
+test_a_locked_release_of_amazon_linux_is_not_up_to_date() {
+  mkdir -p etc/dnf/vars
+  echo 'PLATFORM_ID="platform:el9"' >etc/os-release
+  prints '' release_lock_facts etc
+  echo 'PLATFORM_ID="platform:al2023"' >etc/os-release
+  equal "$(release_lock_facts etc | cut -d = -f 1)" stale
+  echo latest >etc/dnf/vars/releasever
+  prints '' release_lock_facts etc
+}
+
 test_no_function_is_defined_twice() {
   equal "$(sed -n 's/^\([a-z_0-9]*\)() .*/\1/p' "$library"/*.sh | sort | uniq -d)" ''
 }

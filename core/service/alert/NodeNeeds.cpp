@@ -103,7 +103,12 @@ std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timelin
     }
     for (const quorum::VoterVerdict& verdict : assessment.verdicts) {
         const NodeRecord* node = status.snapshot->node(verdict.node);
-        if (!verdict.isCounted || (node != nullptr && node->isUnknown())) {
+        // An overload says nothing against what the node's peers report.
+        const bool isUnknown =
+            node != nullptr
+            && (node->cannotBeAsked()
+                || (node->hasMetOverload() && verdict.state != quorum::VoterState::Down));
+        if (!verdict.isCounted || isUnknown) {
             continue;
         }
         if (node != nullptr && node->isReachable()

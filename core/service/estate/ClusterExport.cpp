@@ -103,7 +103,7 @@ std::pair<QByteArray, TextList> sharedFile(const store::ClusterProfile& profile,
     }
     if (needsAccessData(file)) {
         notes.append(Text::tr("The kubeconfig is not exported. A colleague must connect with their "
-                              "own first; this file then sets the name, the environment and the "
+                              "own first; this file then sets the name and the "
                               "namespace of the lease."));
     } else if (!profile.user.isEmpty()) {
         notes.append(Text::tr("A colleague must sign in with their own account."));

@@ -108,7 +108,7 @@ private:
         return systems.find(file->system.id)
             .and_then([&](const systems::DefinitionPtr& definition) {
                 addLogin(request, *definition, options);
-                m_done.toReview = settingsToReview(*definition, *file, known);
+                m_done.toReview = changesToReview(*definition, *file, known);
                 m_untested = m_known ? Text() : standInNotice(*definition);
                 return checkGivenSettings(*definition, *file);
             })
@@ -209,7 +209,8 @@ private:
         if (wanted == before || wanted == Environment::Untagged) {
             return;
         }
-        if (before == Environment::Production || wanted == Environment::Practice) {
+        if ((countsAsProduction(before) && wanted != Environment::Production)
+            || wanted == Environment::Practice) {
             note(fail(ErrorKind::Precondition, QStringLiteral("environment-kept"),
                       Text::tr("The file says %1, but only you can set that. The environment is "
                                "still: %2")
@@ -312,8 +313,8 @@ QStringList settingsToReview(const ClusterRegistry& clusters, const Systems& sys
         return {};
     }
     const ClusterFile known = knownFor(clusters, entry.file).value_or(store::ClusterProfile()).file;
-    return settingsToReview(*definition, withWithheldValues(entry.file, known).value_or(entry.file),
-                            known);
+    return changesToReview(*definition, withWithheldValues(entry.file, known).value_or(entry.file),
+                           known);
 }
 
 std::vector<Async<ImportedCluster>> importClusters(ClusterRegistry& clusters,

@@ -39,6 +39,13 @@ bool needsReview(const systems::Definition& definition, const QString& id, const
            || (!definition.isShipped && value.contains(u' '));
 }
 
+QString settingLine(const ClusterFileNode& node, const QString& id, const QString& value)
+{
+    const QString host = node.settings.contains(id) ? node.id.value + u':' : QString();
+    return QStringLiteral("%1%2 = %3")
+        .arg(host, id, value.isEmpty() ? QStringLiteral("\"\"") : value);
+}
+
 void fillWithheld(Variables& settings, const Variables& known, QStringList& missing)
 {
     for (auto& [id, value] : settings) {
@@ -61,8 +68,28 @@ QStringList settingsToReview(const systems::Definition& definition, const Cluste
         Variables accepted = before != nullptr ? givenFor(known, *before) : Variables();
         for (const auto& [id, value] : givenFor(file, node)) {
             if (needsReview(definition, id, value) && accepted[id] != value) {
-                const QString host = node.settings.contains(id) ? node.id.value + u':' : QString();
-                lines.append(QStringLiteral("%1%2 = %3").arg(host, id, value));
+                lines.append(settingLine(node, id, value));
+            }
+        }
+    }
+    lines.removeDuplicates();
+    return lines;
+}
+
+QStringList changesToReview(const systems::Definition& definition, const ClusterFile& file,
+                            const ClusterFile& known)
+{
+    QStringList lines = settingsToReview(definition, file, known);
+    if (known.nodes.empty()) {
+        return lines;
+    }
+    for (const ClusterFileNode& node : file.nodes) {
+        const ClusterFileNode* before = hostAt(known, node.address);
+        Variables accepted = givenFor(known, before != nullptr ? *before : ClusterFileNode());
+        Variables given = givenFor(file, node);
+        for (const systems::Setting& setting : definition.settings) {
+            if (given[setting.id] != accepted[setting.id]) {
+                lines.append(settingLine(node, setting.id, given[setting.id]));
             }
         }
     }

@@ -13,6 +13,10 @@ inline constexpr QLatin1String kSettingsNotAccepted("settings-not-accepted");
 /// `known`, the cluster as it is connected, does not have it yet.
 [[nodiscard]] QStringList settingsToReview(const systems::Definition& definition,
                                            const ClusterFile& file, const ClusterFile& known);
+/// The same, and every other setting that `file` changes or removes on a host of `known`. Any of
+/// them may weaken a check, or name the server that gets a saved secret.
+[[nodiscard]] QStringList changesToReview(const systems::Definition& definition,
+                                          const ClusterFile& file, const ClusterFile& known);
 [[nodiscard]] Error settingsNotAccepted();
 
 /// Fills in the values that an export has withheld. Precondition "setting-withheld" if `known`

@@ -67,6 +67,9 @@ Result<QStringList> unaccountedHosts(const ClusterSnapshot& snapshot, const QStr
                         Text::tr("This cluster has no node \"%1\"").arg(name),
                         Text::tr("Check the name in the list of nodes"));
         }
+        if (node->hasMetOverload()) {
+            return fail(*node->error);
+        }
         if (node->cannotBeAsked() || (node->isReachable() && !hasStoppedService(*node))) {
             return fail(ErrorKind::Precondition, QStringLiteral("host-running"),
                         Text::tr("%1 is not off: it responds, and its service runs").arg(name),

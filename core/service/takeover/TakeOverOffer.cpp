@@ -70,7 +70,7 @@ void addTakeOverNotices(TakeOverOffer& offer, const ClusterSnapshot& snapshot, T
 {
     const OtherRun& other = *offer.run;
     for (const NodeRecord& node : snapshot.nodes) {
-        if (node.error && !node.cannotBeAsked() && node.id != offer.silentPeer) {
+        if (node.error && !node.isUnknown() && node.id != offer.silentPeer) {
             offer.notices.append(Text::tr("%1 cannot be reached").arg(node.name));
         }
     }
@@ -179,7 +179,7 @@ Result<TakeOverOffer> takeOverOffer(const Context& context, ClusterService& clus
     const SnapshotPtr snapshot = cluster.status()->snapshot;
     const ClusterFile file = cluster.clusterFile();
     for (const NodeRecord& node : snapshot->nodes) {
-        if (file.nodes.size() == 2 && !node.address.isEmpty() && node.error && !node.cannotBeAsked()
+        if (file.nodes.size() == 2 && !node.address.isEmpty() && node.error && !node.isUnknown()
             && (node.error->kind == ErrorKind::Transport
                 || node.error->kind == ErrorKind::Timeout)) {
             offer.silentPeer = node.id;

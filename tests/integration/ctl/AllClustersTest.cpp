@@ -178,6 +178,16 @@ TEST_F(CtlAllClusters, UpdatesChecksAndBackupsAreThoseOfEachClusterAlone)
     }
 }
 
+TEST_F(CtlAllClusters, AHeldUpdateOfAReadOnlyClusterIsNotUpToDate)
+{
+    connectPatched();
+    hosts.write("a/facts", "installed=tool 1\nheld=tool 1 2\n");
+    call("cluster read-only on");
+    const Said said = call("updates --all --refresh");
+    EXPECT_EQ(said.exitCode, 0);
+    EXPECT_EQ(said.last().value(u"sentence"), u"1 cluster of 1 needs attention."_s);
+}
+
 TEST_F(CtlAllClusters, ACommandAboutOneClusterOrRunSignsInToNoOther)
 {
     connectIdle("other");

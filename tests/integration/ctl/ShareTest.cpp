@@ -138,7 +138,8 @@ TEST_F(CtlShare, AColleagueGetsTheSameClustersAndFollowsTheirChanges)
     call("home", "cluster environment staging --cluster kv");
     EXPECT_THAT(call("home", "clusters export -o ~/out"), HasSubstr("cache.json was deleted"));
     edit("out/kv.json", R"("format")", R"("excludedPackages": ["linux-*"], "format")");
-    take(0, "");
+    EXPECT_THAT(take(1, ""), testing::AllOf(HasSubstr("b:port = 9"), HasSubstr("port = \"\"")));
+    take();
     EXPECT_THAT(clustersOf("colleague"), ElementsAre("kv staging", "orders production"));
     call("home", "connect ~/out");
     share();
@@ -170,6 +171,12 @@ TEST_F(CtlShare, NoFileTakesAClusterOutOfProduction)
     edit("out/kv.json", R"("test")", R"("untagged")");
     call("home", "connect ~/out");
     EXPECT_THAT(clustersOf("home"), ElementsAre("kv production"));
+
+    connect("demo --name cache b"); // it counts as production
+    share();
+    edit("out/cache.json", "untagged", "test");
+    call("home", "connect ~/out", 1);
+    EXPECT_THAT(clustersOf("home"), ElementsAre("cache untagged", "kv production"));
 }
 
 TEST_F(CtlShare, ACommandInAFileRunsOnlyAfterConsent)

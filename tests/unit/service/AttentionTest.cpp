@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 
 namespace quorate::service {
 namespace {
@@ -172,6 +173,29 @@ TEST_F(ThreeClusters, AnOverloadIsOneAlertOnceItLastsAndNoOutage)
     EXPECT_EQ(timeline.outageOf(clusters.clusters().front(), {})->state, text("unknown"));
     EXPECT_EQ(watchFor(Seconds(10), std::nullopt), alerts) << "it may only be a pause";
     EXPECT_THAT(watchFor(Seconds(20), std::nullopt), testing::IsEmpty());
+}
+
+TEST_F(ThreeClusters, AnOverloadHidesNoNodeThatItsPeersReportAsDown)
+{
+    ClusterStatus status = *clusters.at(0).status();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    NodeRecord& dead = snapshot->nodes.back();
+    dead.error = overloadError();
+    dead.failingSince = clock.now();
+    for (int polls = 0; polls < 300; ++polls) {
+        clock.advance(Seconds(2));
+        for (NodeRecord& peer : std::span(snapshot->nodes).first(snapshot->nodes.size() - 1)) {
+            peer.last->observedAt = clock.now();
+            std::ranges::find(peer.last->cluster.members, dead.id, &PeerView::id)->state =
+                PeerState::Down;
+        }
+        status.snapshot = std::make_shared<ClusterSnapshot>(*snapshot);
+        status.assessment = quorum::assess(*snapshot, clock.now());
+        clusters.at(0).setStatus(status);
+    }
+    const std::vector<Need> needs = nodeNeeds(status, timeline, clock.now());
+    ASSERT_EQ(needs.size(), 1U);
+    EXPECT_EQ(needs.front().title.english(), dead.name + text(" is down"));
 }
 
 TEST(CannotAsk, IsUnknownInTheHistoryAndTheAlerts)

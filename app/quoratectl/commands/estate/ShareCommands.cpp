@@ -249,17 +249,22 @@ Result<ClusterFile> reviewedClusterFile(Session& session, const QString& path)
         return file;
     }
     service::Services& services = session.services();
-    const QStringList review =
-        service::settingsToReview(services.clusters(), services.systems(), {.file = *file});
+    const ClusterFile known =
+        service::knownFor(services.clusters(), *file).value_or(store::ClusterProfile()).file;
+    const auto definition = services.systems().find(file->system.id);
+    if (!definition) {
+        return fail(definition.error());
+    }
+    const QStringList review = service::settingsToReview(
+        **definition, service::withWithheldValues(*file, known).value_or(*file), known);
     for (const QString& line : review) {
         printError(Text::layout("  %1").arg(line));
     }
     if (!review.isEmpty() && !session.arguments().has("--accept-system")) {
         return fail(withAcceptOption(service::settingsNotAccepted()));
     }
-    const auto known = service::knownFor(services.clusters(), *file);
     return withConnectOptions(session, *file).and_then([&known](const ClusterFile& given) {
-        return service::withWithheldValues(given, known ? known->file : ClusterFile());
+        return service::withWithheldValues(given, known);
     });
 }
 

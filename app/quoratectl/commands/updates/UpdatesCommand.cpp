@@ -167,7 +167,8 @@ ClusterLine lineOfSurvey(const UpdateSurvey& survey, TimePoint now)
     } else if (product::patchNews(survey, now).securityUpdates > 0) {
         line.concern = Concern::Risk;
         line.state = Text::tr("Security fixes");
-    } else if (!news.isEmpty() || std::ranges::any_of(survey, product::needsPatching)) {
+    } else if (!news.isEmpty()
+               || !std::ranges::all_of(survey, std::ranges::empty, &HostUpdates::updates)) {
         line.concern = Concern::Notice;
         line.state = Text::tr("Updates");
     }
@@ -176,8 +177,9 @@ ClusterLine lineOfSurvey(const UpdateSurvey& survey, TimePoint now)
 
 Async<ClusterLine> updatesLine(Session& session, service::ClusterService& cluster)
 {
-    return andThen(session.services().upgrades().updates(cluster.status()->identity.id,
-                                                         session.arguments().has("--refresh")),
+    const service::StatusPtr status = cluster.status();
+    const bool refreshesIndex = session.arguments().has("--refresh") && !status->readOnly;
+    return andThen(session.services().upgrades().updates(status->identity.id, refreshesIndex),
                    [&session](const UpdateSurvey& survey) {
                        return Result<ClusterLine>(lineOfSurvey(survey, session.now()));
                    });
