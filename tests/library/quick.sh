@@ -358,7 +358,8 @@ test_a_locked_release_of_amazon_linux_is_not_up_to_date() {
   echo 'PLATFORM_ID="platform:el9"' >etc/os-release
   prints '' release_lock_facts etc
   echo 'PLATFORM_ID="platform:al2023"' >etc/os-release
-  equal "$(release_lock_facts etc | cut -d = -f 1)" stale
+  succeeds release_lock_facts etc
+  equal "${said%%=*}" stale
   echo latest >etc/dnf/vars/releasever
   prints '' release_lock_facts etc
 }
