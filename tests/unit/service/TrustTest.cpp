@@ -16,8 +16,6 @@
 namespace quorate::service {
 namespace {
 
-using Need = ConnectOutcome::Need;
-
 using platform::kubernetes::readKubeconfig;
 using test::text;
 
@@ -144,34 +142,35 @@ protected:
 
 TEST_F(Trust, AKeptPasswordIsSentOnlyUnderTheAuthorityThatItWasGivenFor)
 {
-    ASSERT_EQ(home.connect(request(pem(ours), "pw")).need, Need::Nothing);
+    ASSERT_EQ(home.connect(request(pem(ours), "pw")).need, ConnectOutcome::Need::Nothing);
     home.start();
-    EXPECT_EQ(home.connect(request(pem(ours))).need, Need::Nothing);
+    EXPECT_EQ(home.connect(request(pem(ours))).need, ConnectOutcome::Need::Nothing);
     EXPECT_EQ(home.sent.front(), QByteArray("pw"));
 
     Home other(keychain); // where the cluster is not known
-    EXPECT_EQ(other.connect(request(pem(strangers))).need, Need::Password);
+    EXPECT_EQ(other.connect(request(pem(strangers))).need, ConnectOutcome::Need::Password);
     EXPECT_TRUE(other.sent.empty());
-    EXPECT_EQ(other.connect(request(pem(ours))).need, Need::Nothing);
+    EXPECT_EQ(other.connect(request(pem(ours))).need, ConnectOutcome::Need::Nothing);
 }
 
 TEST_F(Trust, AnotherAuthorityOfAKnownClusterIsAskedAboutAndTold)
 {
-    ASSERT_EQ(home.connect(request(pem(ours), "pw")).need, Need::Nothing);
+    ASSERT_EQ(home.connect(request(pem(ours), "pw")).need, ConnectOutcome::Need::Nothing);
     for (const QByteArray& ca : {pem(strangers), pem(ours) + pem(strangers)}) {
         const ConnectOutcome asked = home.connect(request(ca));
-        EXPECT_EQ(asked.need, Need::Trust);
+        EXPECT_EQ(asked.need, ConnectOutcome::Need::Trust);
         ASSERT_EQ(asked.certificates.size(), 1U);
         EXPECT_EQ(asked.certificates[0].subject, text("CN=Strangers"));
         EXPECT_EQ(asked.hostPorts[0], text("CA of lab"));
         EXPECT_EQ(asked.reason->code, text("trust-widened"));
-        EXPECT_EQ(home.connect(accepting(request(ca), strangers)).need, Need::Password)
+        EXPECT_EQ(home.connect(accepting(request(ca), strangers)).need,
+                  ConnectOutcome::Need::Password)
             << "neither the running cluster's password nor the kept one was given for it";
         EXPECT_TRUE(home.sent.empty());
     }
     EXPECT_TRUE(home.trustActivity().isEmpty());
     EXPECT_EQ(home.connect(accepting(request(pem(strangers), "new"), strangers)).need,
-              Need::Nothing);
+              ConnectOutcome::Need::Nothing);
     const QStringList told = home.trustActivity();
     ASSERT_EQ(told.size(), 2);
     EXPECT_TRUE(told[1].startsWith(text("Trusted certificate added (CA of lab): CN=Strangers")));
@@ -182,11 +181,11 @@ TEST_F(Trust, AnotherPublisherIsAskedAboutToo)
 {
     ConnectRequest first = request(pem(ours), "pw");
     first.file.publisherCertificate = pem(ours);
-    ASSERT_EQ(home.connect(first).need, Need::Nothing);
+    ASSERT_EQ(home.connect(first).need, ConnectOutcome::Need::Nothing);
     ConnectRequest changed = request(pem(ours));
     changed.file.publisherCertificate = pem(strangers);
     const ConnectOutcome asked = home.connect(changed);
-    EXPECT_EQ(asked.need, Need::Trust);
+    EXPECT_EQ(asked.need, ConnectOutcome::Need::Trust);
     ASSERT_EQ(asked.hostPorts.size(), 1U);
     EXPECT_EQ(asked.hostPorts[0], text("package publisher for lab"));
     EXPECT_EQ(home.store->clusters().profiles()->front().file.publisherCertificate, pem(ours));
@@ -201,11 +200,11 @@ TEST_F(Trust, AClusterThatIsRecognisedOnlyByItsAnswerIsAskedAboutToo)
                                      QUrl(text("https://") + text(further) + text(":6443"))});
         return wanted;
     };
-    ASSERT_EQ(home.connect(kubernetes(pem(ours), "n2")).need, Need::Nothing);
+    ASSERT_EQ(home.connect(kubernetes(pem(ours), "n2")).need, ConnectOutcome::Need::Nothing);
     const ConnectRequest other = kubernetes(pem(strangers), "n3"); // other addresses, the same id
-    EXPECT_EQ(home.connect(other).need, Need::Trust);
+    EXPECT_EQ(home.connect(other).need, ConnectOutcome::Need::Trust);
     EXPECT_EQ(home.store->clusters().profiles()->front().file.caPem, pem(ours));
-    EXPECT_EQ(home.connect(accepting(other, strangers)).need, Need::Nothing);
+    EXPECT_EQ(home.connect(accepting(other, strangers)).need, ConnectOutcome::Need::Nothing);
     EXPECT_EQ(home.store->clusters().profiles()->size(), 1U);
 }
 
@@ -213,8 +212,8 @@ TEST_F(Trust, WhatAFileLeavesOutStaysAsItWas)
 {
     ConnectRequest first = request(pem(ours), "pw");
     first.file.publisherCertificate = pem(ours);
-    ASSERT_EQ(home.connect(first).need, Need::Nothing);
-    EXPECT_EQ(home.connect(request({})).need, Need::Nothing);
+    ASSERT_EQ(home.connect(first).need, ConnectOutcome::Need::Nothing);
+    EXPECT_EQ(home.connect(request({})).need, ConnectOutcome::Need::Nothing);
     const ClusterFile kept = home.store->clusters().profiles()->front().file;
     EXPECT_EQ(kept.caPem, pem(ours)) << "not the authorities of the system";
     EXPECT_EQ(kept.publisherCertificate, pem(ours));
@@ -232,15 +231,17 @@ TEST_F(Trust, PasswordsOfEarlierVersionsAreFoundWhereTheTrustIsUnchanged)
         where.start();
     };
     asEarlier(home);
-    EXPECT_EQ(home.connect(accepting(request(pem(strangers)), strangers)).need, Need::Password);
-    EXPECT_EQ(home.connect(request(pem(ours))).need, Need::Nothing);
+    EXPECT_EQ(home.connect(accepting(request(pem(strangers)), strangers)).need,
+              ConnectOutcome::Need::Password);
+    EXPECT_EQ(home.connect(request(pem(ours))).need, ConnectOutcome::Need::Nothing);
     EXPECT_EQ(home.sent.front(), QByteArray("old"));
     Home other(keychain);
-    EXPECT_EQ(other.connect(request(pem(ours))).need, Need::Nothing) << "it has a mark by now";
+    EXPECT_EQ(other.connect(request(pem(ours))).need, ConnectOutcome::Need::Nothing)
+        << "it has a mark by now";
     Home third(keychain);
     EXPECT_TRUE(test::waitFor(
         keychain.write(secretKeyOf(clusterIdOf(request(pem(ours)).file)), Secret("old"))));
-    EXPECT_EQ(third.connect(request(pem(ours))).need, Need::Password)
+    EXPECT_EQ(third.connect(request(pem(ours))).need, ConnectOutcome::Need::Password)
         << "nobody knows for whom it was given";
 }
 
@@ -261,13 +262,13 @@ TEST_F(Trust, CredentialsOfAPracticeClusterAreForItsOwnAuthorityOnly)
     for (const ConnectRequest& stranger :
          {practice(pem(strangers), {}), practice(pem(strangers), own),
           practice(pem(ours) + pem(strangers), own), practice({}, {})}) {
-        EXPECT_EQ(home.connect(stranger).need, Need::Password);
+        EXPECT_EQ(home.connect(stranger).need, ConnectOutcome::Need::Password);
         EXPECT_TRUE(home.sent.empty());
     }
-    EXPECT_EQ(home.connect(practice(pem(ours), own)).need, Need::Nothing);
+    EXPECT_EQ(home.connect(practice(pem(ours), own)).need, ConnectOutcome::Need::Nothing);
     EXPECT_EQ(home.sent.front(), QByteArray("secret"));
     const QByteArray anew = net::certificateSha256(strangers.certificate()).toHex();
-    EXPECT_EQ(home.connect(practice(pem(strangers), anew)).need, Need::Nothing)
+    EXPECT_EQ(home.connect(practice(pem(strangers), anew)).need, ConnectOutcome::Need::Nothing)
         << "made anew on the same ports: its own credentials vouch for it";
 }
 
@@ -277,7 +278,7 @@ TEST_F(Trust, NoFileMakesRealNodesAPracticeCluster)
     home.isSandbox = false;
     ConnectRequest wanted = request(pem(ours), "pw");
     wanted.file.environment = Environment::Practice;
-    ASSERT_EQ(home.connect(wanted).need, Need::Nothing);
+    ASSERT_EQ(home.connect(wanted).need, ConnectOutcome::Need::Nothing);
     EXPECT_EQ(home.store->clusters().profiles()->front().file.environment, Environment::Untagged);
 }
 
@@ -285,7 +286,7 @@ TEST_F(Trust, AKeychainThatNobodyUnlocksHoldsNobodyUp)
 {
     keychain.silent = true;
     const ConnectOutcome outcome = home.connect(request(pem(ours), "pw"));
-    EXPECT_EQ(outcome.need, Need::Nothing);
+    EXPECT_EQ(outcome.need, ConnectOutcome::Need::Nothing);
     ASSERT_TRUE(outcome.reason);
     EXPECT_EQ(outcome.reason->code, text("keychain-slow"));
 }
