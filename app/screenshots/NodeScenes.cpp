@@ -3,6 +3,7 @@
 #include "app/screenshots/Scenes.h"
 
 #include "tests/fixtures/CancelledRestart.h"
+#include "tests/fixtures/FixtureRuns.h"
 #include "tests/fixtures/PostgresCluster.h"
 #include "ui/cluster/Pane.h"
 
@@ -89,6 +90,24 @@ QWidget* homeWithKeptNode(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window.get();
 }
 
+/// A list long enough for the sidebar's filter, and a run that needs the Work column.
+QWidget* homeOfManyClusters(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    auto all = fleet(fixtures::gatewayProdUpgrading());
+    for (const Environment environment :
+         {Environment::Untagged, Environment::Staging, Environment::Test}) {
+        for (const QString& use : {u"edge"_s, u"orders"_s, u"search"_s}) {
+            ClusterIdentity& identity = all.emplace_back(fixtures::proxyPair()).identity;
+            identity.id.value = identity.name = use + u'-' + QString::number(all.size());
+            identity.environment = environment;
+        }
+    }
+    stage = std::make_unique<Stage>(theme, all);
+    stage->runs.add(fixtures::runAtNodeTwo());
+    stage->window->showHome();
+    return stage->window.get();
+}
+
 QWidget* majorRollbackPlan(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     auto* overview = overviewWithKeptNode(stage, theme)->findChild<ui::Pane*>(u"overviewPane"_s);
@@ -107,6 +126,7 @@ std::vector<Scene> nodeScenes()
             {QStringLiteral("overview-damaged-member"), damagedMember},
             {QStringLiteral("overview-kept-node"), overviewWithKeptNode},
             {QStringLiteral("home-kept-node"), homeWithKeptNode},
+            {QStringLiteral("home-many"), homeOfManyClusters},
             {QStringLiteral("plan-major-rollback"), majorRollbackPlan},
             {QStringLiteral("run-paused-on-request"), restartPaused},
             {QStringLiteral("run-cancelled"), restartCancelled}};

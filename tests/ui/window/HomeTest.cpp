@@ -385,7 +385,7 @@ TEST_F(Home, KeepsTheFocusOnTheSameNeedAsTimePasses)
     auto* button = find<ProblemCard>("firstNeed")->findChild<QPushButton*>();
     button->setFocus();
     clock.advance(std::chrono::minutes(5));
-    find<HomePage>("homePage")->refresh();
+    find<HomePage>("homePage")->tick();
     EXPECT_EQ(window->focusWidget(), button);
 }
 
