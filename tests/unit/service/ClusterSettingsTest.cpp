@@ -567,7 +567,7 @@ TEST_F(ClusterSettings, AnExportSetsUpAKubernetesClusterOnceItsKubeconfigIsGiven
     store::ClusterProfile shared{.id = ClusterId{u"0123456789ab"_s}, .file = request().file};
     shared.file.id = shared.id;
     shared.file.name = u"checkout"_s;
-    shared.file.environment = Environment::Staging;
+    shared.file.environment = Environment::Production;
     shared.leaseNamespace = u"ops"_s;
     store::ClusterProfile practice{.file = {.name = u"practice"_s, .practice = PracticeSettings()}};
     const auto exported = exportClusters({shared, practice}, nullptr, folder.path());
@@ -586,7 +586,7 @@ TEST_F(ClusterSettings, AnExportSetsUpAKubernetesClusterOnceItsKubeconfigIsGiven
     EXPECT_EQ(import().state, ImportedCluster::State::Updated);
     const store::ClusterProfile stored = profilesOf(*registry).at(0);
     EXPECT_EQ(stored.file.name, u"checkout");
-    EXPECT_EQ(stored.file.environment, Environment::Staging);
+    EXPECT_EQ(stored.file.environment, Environment::Production);
     EXPECT_EQ(stored.leaseNamespace, u"ops");
     EXPECT_EQ(import().state, ImportedCluster::State::Unchanged);
 }
