@@ -160,6 +160,16 @@ QJsonObject workJson(const procedure::Work& work)
             {QStringLiteral("nodes"), nodes}};
 }
 
+void addPackageFields(QJsonObject& out, const run::RunView& view, const procedure::Plan& plan)
+{
+    if (const PackageChanges packages = packageChanges(view, plan); !packages.changed.empty()) {
+        out[u"changedPackages"] = updatesJson(packages.changed);
+    }
+    if (const TextList leftOut = procedure::summarise(plan).leftOut; !leftOut.isEmpty()) {
+        out[u"leftOut"] = QJsonArray::fromStringList(english(leftOut));
+    }
+}
+
 } // namespace
 
 QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimePoint now,
@@ -220,12 +230,7 @@ QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimeP
     if (!view.rolledBackBy.isEmpty()) {
         out[u"rolledBackBy"] = view.rolledBackBy.value;
     }
-    if (const PackageChanges packages = packageChanges(view, plan); !packages.changed.empty()) {
-        out[u"changedPackages"] = updatesJson(packages.changed);
-    }
-    if (const TextList leftOut = procedure::summarise(plan).leftOut; !leftOut.isEmpty()) {
-        out[u"leftOut"] = QJsonArray::fromStringList(english(leftOut));
-    }
+    addPackageFields(out, view, plan);
     run::addInspections(view, out);
     if (!plan.cluster.rules.empty()) {
         out[QLatin1String("definition")] = QJsonObject{

@@ -8,8 +8,6 @@
 
 #include <gmock/gmock.h>
 
-#include <QTimer>
-
 namespace quorate::ctltest {
 namespace {
 
@@ -63,7 +61,7 @@ TEST_F(CtlExclusions, AreKeptLoggedAndSurviveConnectingAgain)
     EXPECT_EQ(excluded(" --remove agent"), QJsonArray{u"linux-*"_s});
     EXPECT_EQ(said("cluster exclude --remove linux-image", 1).error(), u"not-excluded");
     for (const QByteArray pattern : {"a;b", "curl=8", "libc6:i386", "[a"}) {
-        EXPECT_EQ(said("cluster exclude " + pattern, 2).error(), u"bad-pattern");
+        EXPECT_EQ(said("cluster exclude " + pattern, 1).error(), u"bad-pattern");
     }
     EXPECT_EQ(excluded(), QJsonArray{u"linux-*"_s});
 
@@ -123,16 +121,16 @@ TEST_F(CtlExclusions, AnOlderPlanIsRefusedOnlyIfItHasTheExcludedPackage)
 
 TEST_F(CtlExclusions, AScheduledPatchStopsForAnExclusionThatWasSetMeanwhile)
 {
-    QTimer later;
-    QObject::connect(&later, &QTimer::timeout, [this, &later] {
-        if (!QDir(hosts.path("home")).entryList({u"run-*.lock"_s}).isEmpty()) {
-            later.stop();
-            call("cluster exclude agent");
-        }
-    });
-    later.start(Millis(100));
-    const QByteArray due = toIso(SystemClock().now() + Seconds(30)).toUtf8();
-    EXPECT_THAT(call("patch --yes --procedure demo-live --earliest-start " + due, 1),
+    test::ChildProcess patch;
+    patch.start(Ctl::program(),
+                QStringList{u"--home"_s, hosts.path("home")}
+                    + u"patch --yes --json --procedure demo-live --earliest-start %1"_s
+                          .arg(toIso(SystemClock().now() + Seconds(20)))
+                          .split(u' '));
+    ASSERT_TRUE(test::waitUntil([&patch] { return patch.output().contains("scheduled"); }));
+    call("cluster exclude agent");
+    EXPECT_EQ(patch.waitForEnd(Seconds(120)), 1);
+    EXPECT_THAT(patch.output().toStdString(),
                 HasSubstr("The plan would install agent, which db excludes"));
     EXPECT_EQ(hosts.read("a/got"), "");
 }

@@ -168,10 +168,14 @@ TEST_F(AllUpdates, APatchTakesTheChoiceOnceAndTestComesFirst)
 
 TEST_F(AllUpdates, TheSelectedClusterIsPatchedAndItsOptionsHaveThePackages)
 {
+    upgrades.nextPlan->warnings.push_back(
+        {procedure::kPackagesExcluded, Severity::Info, u"It excludes vim."_s});
     find<QComboBox>("updatesViewBox")->setCurrentIndex(1);
     find<TableView>("updateClusterTable")->selectId(u"kv-staging"_s);
     ASSERT_TRUE(press("patchClusterButton"));
     EXPECT_EQ(planned().cluster.value, u"kv-staging");
+    EXPECT_TRUE(std::ranges::contains(find<KeyValueList>("planFacts")->items(),
+                                      KeyValueItem{u"Left out"_s, u"It excludes vim."_s}));
     ASSERT_TRUE(press("planOptionsButton"));
     auto* table = find<TableView>("wizardPackagesTable");
     table->selectRow(cellOf(*table, u"tzdata"_s, "package").row());

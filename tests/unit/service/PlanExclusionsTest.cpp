@@ -3,6 +3,7 @@
 
 #include "core/domain/Exclusions.h"
 #include "core/procedure/plan/PlannedUpdates.h"
+#include "tests/fixtures/UnpatchedEtcd.h"
 
 #include <gtest/gtest.h>
 
@@ -83,6 +84,16 @@ TEST_F(ExcludedInPlans, AStepThatChoosesOnTheHostMustKnowThemAll)
     addStep(u"${q_excluded-}"_s).variables[procedure::kExcludedVariable] = u"curl linux-*"_s;
     EXPECT_EQ(refusal(u"linux-*"_s), u"");
     EXPECT_EQ(refusal(u"linux-* vim"_s), u"The plan does not know every package that db excludes");
+}
+
+TEST_F(ExcludedInPlans, AShippedPatchOutlastsAnExclusionThatItDoesNotTouch)
+{
+    fixtures::FixtureClusterService cluster(fixtures::runningEtcd());
+    fixtures::FixtureUpgradeService upgrades;
+    fixtures::offerUpdates(cluster, upgrades);
+    plan = upgrades.nextPlan.value();
+    EXPECT_EQ(refusal(u"curl etcd-*"_s), u"");
+    EXPECT_EQ(refusal(u"tz*"_s), u"The plan would install tzdata, which db excludes");
 }
 
 TEST_F(ExcludedInPlans, APatchThatListsNoUpdatesIsRefused)
