@@ -19,9 +19,8 @@ QString openRunsText(const std::vector<RunRow>& rows)
             parts.append(Text::tr("There are %n more", "There is %n more", more).translated());
             break;
         }
-        parts.append(Text::layout("%1: %2 (%3)")
-                         .arg(row.clusterName, row.result.word, row.work)
-                         .translated());
+        parts.append(
+            Text::tr("%1 on %2: %3").arg(row.work, row.clusterName, row.result.word).translated());
     }
     return sentences(parts);
 }

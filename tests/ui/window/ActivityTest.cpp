@@ -28,8 +28,10 @@ protected:
     }
     void addRoutine(int count)
     {
+        add(u"routine"_s, there());
+        log.insert(log.begin(), std::size_t(count) - 1, store::ActivityEntry(log.front()));
         for (int entry = 0; entry < count; ++entry) {
-            add(u"routine"_s, there());
+            log[std::size_t(entry)].sequence = std::ssize(log) - entry;
         }
     }
     void show(const char* name = "allActivityPane")

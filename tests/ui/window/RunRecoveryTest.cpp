@@ -144,8 +144,10 @@ TEST_F(RunRecovery, AClustersListSaysThatItHasOnlyTheNewestRuns)
     show(view);
     press("allRunsButton");
     EXPECT_EQ(find<TableView>("runTable")->model()->rowCount(), 50);
-    EXPECT_TRUE(find<TextLabel>("runsNote")->isVisible());
-    EXPECT_TRUE(find<TextLabel>("runsNote")->text().contains(u"newest 50 of 51 runs"));
+    EXPECT_TRUE(find<TextLabel>("olderRunsText")->isVisible());
+    EXPECT_EQ(find<TextLabel>("olderRunsText")->text(), u"1 older run is not shown.");
+    press("olderRunsButton");
+    EXPECT_EQ(find<TableView>("runTable")->model()->rowCount(), 51);
 }
 
 TEST_F(RunRecovery, APatchWithABlockedFixIsNoPlainSuccess)

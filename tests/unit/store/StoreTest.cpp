@@ -224,6 +224,13 @@ TEST_F(StoreTest, ActivityIsFoundByClusterAndTime)
     }
     EXPECT_EQ(m_store->log().activityOf(cluster, start)->size(), 2U);
     EXPECT_EQ(m_store->log().activityOf(cluster, start + Seconds(1))->size(), 1U);
+    const auto only = [this](int countMax, const ActivityRange& range) {
+        const auto found = m_store->log().activity(countMax, range).value();
+        return found.size() == 1 ? found.front().sequence : 0;
+    };
+    EXPECT_EQ(only(1, {.cluster = cluster}), 2);
+    EXPECT_EQ(only(9, {.cluster = cluster, .before = 2}), 1);
+    EXPECT_EQ(only(9, {.after = 1, .before = 3}), 2);
 }
 
 TEST_F(StoreTest, ActivityIsChainedAndTamperingShows)
