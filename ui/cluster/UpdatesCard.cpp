@@ -30,6 +30,7 @@ Column<UpdateRow> fixesColumn()
     using Row = UpdateRow;
     return {.info = {.id = QStringLiteral("fixes"),
                      .title = UpdatesCard::tr("Fixes"),
+                     .stretch = true,
                      .isOptional = true},
             .text = &Row::notes,
             .sortValue =
@@ -65,8 +66,11 @@ std::vector<Column<UpdateRow>> updateColumns()
          .text = &Row::package,
          .tick = &Row::tick},
         {.info = optional("from", UpdatesCard::tr("Installed")), .text = &Row::from},
-        {.info = {.id = QStringLiteral("to"), .title = UpdatesCard::tr("New version")},
-         .text = &Row::to},
+        {.info = {.id = QStringLiteral("to"),
+                  .title = UpdatesCard::tr("New version"),
+                  .stretch = true},
+         .text = &Row::to,
+         .toolTip = &Row::to},
         {.info = optional("release", UpdatesCard::tr("Operating system")), .text = &Row::release},
         fixesColumn(),
         {.info = optional("pending", UpdatesCard::tr("Pending for")),

@@ -4,6 +4,8 @@
 #include "ui/common/Format.h"
 #include "ui/updates/UpdatesPane.h"
 
+#include <ranges>
+
 namespace quorate::ui {
 namespace {
 
@@ -109,6 +111,10 @@ SnapshotTableModel<EstateProductLine>* makeEstateProductModel(QObject* parent)
         {.info = {.id = QStringLiteral("product"), .title = UpdatesPane::tr("New product version")},
          .text = [](const Row& row) { return row.facts.name().translated(); }}};
     addEnvironmentColumns(columns);
+    for (Column<Row>& column : columns | std::views::drop(1)) { // the link must stay in view
+        column.info.stretch = true;
+        column.toolTip = column.text;
+    }
     columns.push_back({.info = {.id = kProductActionColumn},
                        .text = &Row::action,
                        .tone = [](const Row&) { return Tone::Accent; }});

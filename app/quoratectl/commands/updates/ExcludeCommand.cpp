@@ -8,26 +8,23 @@
 namespace quorate::ctl {
 namespace {
 
-Result<void> changeExcluded(service::ClusterService& cluster, const QStringList& patterns,
-                            bool removes)
+Result<void> changeExcluded(service::ClusterService& cluster, const QStringList& added,
+                            const QStringList& removed)
 {
-    if (!removes) {
-        return patterns.isEmpty() ? Result<void>()
-                                  : cluster.changeExclusions([&patterns](const QStringList& saved) {
-                                        return saved + patterns;
-                                    });
+    if (added.isEmpty() && removed.isEmpty()) {
+        return {};
     }
     const ClusterFile file = cluster.clusterFile();
-    for (const QString& pattern : patterns) {
+    for (const QString& pattern : removed) {
         if (!file.excludedPackages.contains(pattern)) {
             return fail(ErrorKind::NotFound, QStringLiteral("not-excluded"),
                         Text::tr("%1 has no exclusion \"%2\"").arg(file.name, pattern),
                         Text::tr("To list the exclusions, run: quoratectl cluster exclude"));
         }
     }
-    return cluster.changeExclusions([&patterns](QStringList saved) {
-        saved.removeIf([&patterns](const QString& one) { return patterns.contains(one); });
-        return saved;
+    return cluster.changeExclusions([&](QStringList saved) {
+        saved.removeIf([&removed](const QString& one) { return removed.contains(one); });
+        return saved + added;
     });
 }
 
@@ -52,17 +49,22 @@ void showExcluded(Session& session, const service::ClusterService& cluster)
 
 void excludePackages(Session& session)
 {
-    const bool removes = session.arguments().has("--remove");
-    const auto patterns = checkedExclusions(session.arguments().positionals());
-    if (!patterns || (removes && patterns->isEmpty())) {
-        session.endWith(patterns ? usage(Text::tr("--remove needs a pattern")) : patterns.error());
+    const auto added = checkedExclusions(session.arguments().positionals());
+    const auto removed = checkedExclusions(session.arguments().values("--remove"));
+    if (!added || !removed) {
+        session.endWith(added ? removed.error() : added.error());
         return;
     }
-    session.withCluster(
-        [&session, patterns = *patterns, removes](service::ClusterService& cluster) {
-            const Result<void> kept = changeExcluded(cluster, patterns, removes);
-            kept ? showExcluded(session, cluster) : session.endWith(kept.error());
-        });
+    // "--remove a b" would otherwise exclude b.
+    if (!added->isEmpty() && session.arguments().has("--remove")) {
+        session.endWith(usage(Text::tr("Either add exclusions or remove them"),
+                              Text::tr("To remove several, repeat --remove")));
+        return;
+    }
+    session.withCluster([&session, added, removed](service::ClusterService& cluster) {
+        const Result<void> kept = changeExcluded(cluster, *added, *removed);
+        kept ? showExcluded(session, cluster) : session.endWith(kept.error());
+    });
 }
 
 } // namespace
@@ -72,7 +74,7 @@ Commands excludeCommands()
     return {{"cluster exclude",
              "[PATTERN...]",
              Text::tr("Show or add to the packages that no plan may install on the cluster"),
-             {{"--remove", "", Text::tr("end these exclusions")}},
+             {{"--remove", "PATTERN", Text::tr("end this exclusion (may be repeated)")}},
              inSession(excludePackages)}};
 }
 
