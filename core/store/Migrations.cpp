@@ -13,6 +13,44 @@ namespace {
 /// "Quor", the SQLite application id that marks the file as ours.
 constexpr int kApplicationId = 0x51756F72;
 
+QStringList firstSchema()
+{
+    return {
+        QStringLiteral("CREATE TABLE profiles (id TEXT PRIMARY KEY, position INTEGER NOT NULL, "
+                       "file TEXT NOT NULL, "
+                       "user TEXT NOT NULL, read_only INTEGER NOT NULL, reserve INTEGER NOT "
+                       "NULL) WITHOUT ROWID"),
+        QStringLiteral("CREATE TABLE pins (host_port TEXT PRIMARY KEY, sha256 BLOB NOT NULL, "
+                       "accepted_at INTEGER NOT NULL, accepted_by TEXT NOT NULL) WITHOUT ROWID"),
+        QStringLiteral("CREATE TABLE runs (id TEXT PRIMARY KEY, number INTEGER NOT NULL "
+                       "UNIQUE, cluster TEXT NOT NULL, "
+                       "title TEXT NOT NULL, plan BLOB NOT NULL, plan_hash TEXT NOT NULL, "
+                       "started_by TEXT NOT NULL, "
+                       "created_at INTEGER NOT NULL, ended INTEGER NOT NULL, outcome TEXT NOT "
+                       "NULL) WITHOUT ROWID"),
+        QStringLiteral("CREATE TABLE journal (run TEXT NOT NULL REFERENCES runs(id), sequence "
+                       "INTEGER NOT NULL, "
+                       "at INTEGER NOT NULL, kind TEXT NOT NULL, payload TEXT NOT NULL, "
+                       "previous BLOB NOT NULL, "
+                       "hash BLOB NOT NULL, PRIMARY KEY (run, sequence)) WITHOUT ROWID"),
+        QStringLiteral("CREATE TABLE run_commands (number INTEGER PRIMARY KEY AUTOINCREMENT, "
+                       "run TEXT NOT NULL REFERENCES runs(id), command TEXT NOT NULL, actor "
+                       "TEXT NOT NULL, "
+                       "at INTEGER NOT NULL)"),
+        QStringLiteral(
+            "CREATE TABLE activity (sequence INTEGER PRIMARY KEY, at INTEGER NOT NULL, actor "
+            "TEXT NOT NULL, "
+            "cluster TEXT, kind TEXT NOT NULL, text TEXT NOT NULL, hash BLOB NOT NULL)"),
+        QStringLiteral("CREATE TABLE history (cluster TEXT NOT NULL, at INTEGER NOT NULL, "
+                       "ready INTEGER NOT NULL, "
+                       "voters INTEGER NOT NULL, state TEXT NOT NULL, PRIMARY KEY (cluster, "
+                       "at)) WITHOUT ROWID"),
+        QStringLiteral(
+            "CREATE TABLE settings (key TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID"),
+        QStringLiteral("PRAGMA application_id = %1").arg(kApplicationId),
+    };
+}
+
 QStringList incidentTables()
 {
     return {
@@ -110,41 +148,7 @@ const std::vector<QStringList>& migrations()
 {
     static const std::vector<QStringList> steps{
         // 1: first schema
-        {
-            QStringLiteral("CREATE TABLE profiles (id TEXT PRIMARY KEY, position INTEGER NOT NULL, "
-                           "file TEXT NOT NULL, "
-                           "user TEXT NOT NULL, read_only INTEGER NOT NULL, reserve INTEGER NOT "
-                           "NULL) WITHOUT ROWID"),
-            QStringLiteral(
-                "CREATE TABLE pins (host_port TEXT PRIMARY KEY, sha256 BLOB NOT NULL, "
-                "accepted_at INTEGER NOT NULL, accepted_by TEXT NOT NULL) WITHOUT ROWID"),
-            QStringLiteral("CREATE TABLE runs (id TEXT PRIMARY KEY, number INTEGER NOT NULL "
-                           "UNIQUE, cluster TEXT NOT NULL, "
-                           "title TEXT NOT NULL, plan BLOB NOT NULL, plan_hash TEXT NOT NULL, "
-                           "started_by TEXT NOT NULL, "
-                           "created_at INTEGER NOT NULL, ended INTEGER NOT NULL, outcome TEXT NOT "
-                           "NULL) WITHOUT ROWID"),
-            QStringLiteral("CREATE TABLE journal (run TEXT NOT NULL REFERENCES runs(id), sequence "
-                           "INTEGER NOT NULL, "
-                           "at INTEGER NOT NULL, kind TEXT NOT NULL, payload TEXT NOT NULL, "
-                           "previous BLOB NOT NULL, "
-                           "hash BLOB NOT NULL, PRIMARY KEY (run, sequence)) WITHOUT ROWID"),
-            QStringLiteral("CREATE TABLE run_commands (number INTEGER PRIMARY KEY AUTOINCREMENT, "
-                           "run TEXT NOT NULL REFERENCES runs(id), command TEXT NOT NULL, actor "
-                           "TEXT NOT NULL, "
-                           "at INTEGER NOT NULL)"),
-            QStringLiteral(
-                "CREATE TABLE activity (sequence INTEGER PRIMARY KEY, at INTEGER NOT NULL, actor "
-                "TEXT NOT NULL, "
-                "cluster TEXT, kind TEXT NOT NULL, text TEXT NOT NULL, hash BLOB NOT NULL)"),
-            QStringLiteral("CREATE TABLE history (cluster TEXT NOT NULL, at INTEGER NOT NULL, "
-                           "ready INTEGER NOT NULL, "
-                           "voters INTEGER NOT NULL, state TEXT NOT NULL, PRIMARY KEY (cluster, "
-                           "at)) WITHOUT ROWID"),
-            QStringLiteral(
-                "CREATE TABLE settings (key TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID"),
-            QStringLiteral("PRAGMA application_id = %1").arg(kApplicationId),
-        },
+        firstSchema(),
         // 2: a Kubernetes cluster's lease namespace, and whether its etcd can be queried
         {
             QStringLiteral(

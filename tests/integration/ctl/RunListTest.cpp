@@ -35,8 +35,9 @@ protected:
     {
         said(u"connect --system db --name %1 --environment %2 --accept-system --ssh-config "
              "~/config %3"_s.arg(name, environment, host));
-        said(u"plan --cluster %1 --procedure db-tidy --set node=%2 --ticket %3 -o ~/%1.yaml"_s.arg(
-            name, host, ticket));
+        said(
+            u"plan --cluster %1 --procedure db-tidy --param node=%2 --ticket %3 -o ~/%1.yaml"_s.arg(
+                name, host, ticket));
         said(u"upgrade --cluster %1 --plan ~/%1.yaml --yes"_s.arg(name));
         return listed(u"--local"_s).value(0);
     }
