@@ -292,7 +292,7 @@ private:
 
 Text ImportedCluster::summary() const
 {
-    const Text changed =
+    Text changed =
         changes.isEmpty() ? Text() : Text::tr("Updated: %1").arg(Text::join(changes, "; "));
     if (error) {
         return Text::sentences({changed, error->message, error->cure});

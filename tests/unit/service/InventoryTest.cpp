@@ -137,6 +137,7 @@ protected:
         request.sshConfig = folder.write(u"config"_s, "");
         proposal = proposeClusters(request, surveys);
         std::vector<std::string> lines;
+        lines.reserve(proposal.clusters.size() + proposal.hosts.size());
         for (const ProposedCluster& cluster : proposal.clusters) {
             lines.push_back(u"%1 %2: %3"_s
                                 .arg(cluster.file.name, toString(cluster.file.environment),

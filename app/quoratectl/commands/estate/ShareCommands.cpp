@@ -244,7 +244,7 @@ void connectFolder(Session& session)
 
 Result<ClusterFile> reviewedClusterFile(Session& session, const QString& path)
 {
-    const auto file = ClusterFile::read(path);
+    auto file = ClusterFile::read(path);
     if (!file || !factsOf(file->platform).hasDefinitions) {
         return file;
     }
