@@ -148,7 +148,8 @@ void UpdateWatch::follow(const ClusterId& cluster)
 bool UpdateWatch::mayAsk(ClusterService& cluster) const
 {
     const StatusPtr status = cluster.status();
-    return !status->lease && !m_runs.activeRun(status->identity.id)
+    return cluster.platform().definition() && !status->lease
+           && !m_runs.activeRun(status->identity.id)
            && status->connection != ConnectionState::NeedsPassword
            && status->connection != ConnectionState::NeedsTrust;
 }
@@ -232,11 +233,15 @@ Text UpdateWatch::whyNotCovered(const ClusterId& cluster) const
         return {};
     }
     const StatusPtr status = service->status();
+    if (factsOf(status->identity.platform).hasDefinitions && !service->platform().definition()
+        && status->connectionError) {
+        return {}; // without its definition, its updates are unknown
+    }
     Text why = Text::tr("%1 is an appliance, and has its own upgrade");
     if (status->practice || service->clusterFile().practice) {
         why = Text::tr("%1 is a practice cluster, and has no operating system to patch");
     } else if (factsOf(status->identity.platform).drainMovesPods) {
-        why = Text::tr("%1 is reached through Kubernetes, which does not list its hosts' updates");
+        why = Text::tr("%1 is reached through an API that does not list its hosts' updates");
     }
     return Text::sentences({why.arg(status->identity.name)});
 }
@@ -245,12 +250,11 @@ product::EstateCluster UpdateWatch::inEstate(ClusterService& cluster) const
 {
     const StatusPtr status = cluster.status();
     const ClusterIdentity& identity = status->identity;
-    const ClusterFile file = cluster.clusterFile();
     product::EstateCluster one{.id = identity.id,
                                .name = identity.name,
                                .system = identity.system.id,
                                .environment = identity.environment,
-                               .excluded = file.excludedPackages,
+                               .excluded = cluster.clusterFile().excludedPackages,
                                .notCovered = whyNotCovered(identity.id),
                                .hosts = of(identity.id),
                                .machines = hostKeys(*status->snapshot)};
@@ -270,14 +274,17 @@ product::EstateCluster UpdateWatch::inEstate(ClusterService& cluster) const
             }
         }
     }
-    const auto known = m_known.find(identity.id);
-    const bool hasFailed = known != m_known.end() && !known->second.failure.isEmpty();
-    for (const ClusterFileNode& node : file.nodes) {
-        if (of(identity.id).empty()) {
-            one.hosts.push_back({.node = node.id,
-                                 .problem = hasFailed ? known->second.failure
-                                                      : Text::tr("The host has not answered yet")});
-        }
+    if (!one.hosts.empty()) {
+        return one;
+    }
+    Text problem = status->connectionError ? status->connectionError->message
+                                           : Text::tr("The host has not answered yet");
+    if (const auto known = m_known.find(identity.id);
+        known != m_known.end() && !known->second.failure.isEmpty()) {
+        problem = known->second.failure;
+    }
+    for (const NodeRecord& node : status->snapshot->nodes) {
+        one.hosts.push_back({.node = node.id, .problem = problem});
     }
     return one;
 }

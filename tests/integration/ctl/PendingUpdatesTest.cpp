@@ -45,9 +45,10 @@ actions:
         const QStringList words =
             QStringList{u"--home"_s, hosts.path("home")}
             + QString::fromUtf8(line).split(u' ').replaceInStrings(u"~"_s, hosts.path("local"));
-        Said said = saidOf(test::runProgram(Ctl::program(), words));
-        EXPECT_EQ(said.exitCode, exitCode) << (said.errors + said.output).toStdString();
-        return line.contains("--json") ? documented(said, words) : said;
+        const auto ended = test::runProgram(Ctl::program(), words);
+        EXPECT_EQ(ended.exitCode, exitCode) << (ended.errors + ended.output).toStdString();
+        return line.contains("--json") ? documented(saidOf(ended), words)
+                                       : Said{.output = ended.output};
     }
     QJsonObject firstUpdate(const QByteArray& cluster)
     {

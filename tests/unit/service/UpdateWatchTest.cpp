@@ -16,6 +16,7 @@ protected:
     WatchedUpdates()
     {
         for (const int at : {0, 1}) {
+            upgrades.survey.clear();
             fixtures::offerUpdates(clusters.at(at), upgrades);
         }
         upgrades.survey.front().pendingSince[u"ssl"_s] = {clock.now(), clock.now()};
@@ -108,6 +109,23 @@ TEST_F(WatchedUpdates, AHostThatStaysAwayDoesNotHideTheOthers)
     clock.advance(std::chrono::minutes(1));
     poll(0, ConnectionState::Partly);
     EXPECT_EQ(watch.activityOf(live), Activity::Asking);
+}
+
+TEST_F(WatchedUpdates, AClusterWithoutItsDefinitionIsUnknownAndNoAppliance)
+{
+    clusters.at(0).offline().able.staging = false;
+    EXPECT_EQ(watch.whyNotCovered(live).english(),
+              u"live is an appliance, and has its own upgrade.");
+    clusters.at(0).offline().able.definition = nullptr;
+    ClusterStatus status = *clusters.at(0).status();
+    status.connectionError = cancelledError();
+    clusters.at(0).setStatus(status);
+    EXPECT_TRUE(watch.estate()->notCovered.empty());
+    EXPECT_EQ(watch.estate()->verdict, product::EstateUpdates::Verdict::Unknown);
+    status.practice = true;
+    status.connectionError.reset();
+    clusters.at(0).setStatus(status);
+    EXPECT_TRUE(watch.whyNotCovered(live).english().contains(u"is a practice cluster"));
 }
 
 TEST(SharedListsOfUpdates, NoRequestGetsAListThatIsOlderOrLacksItsRefresh)
