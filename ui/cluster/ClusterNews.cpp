@@ -38,6 +38,15 @@ bool isNews(const service::ClusterStatus& before, const service::ClusterStatus& 
            || !std::ranges::equal(before.snapshot->nodes, now.snapshot->nodes, reportsTheSame);
 }
 
+ClusterIds inTurn(const std::vector<ClusterId>& ids, std::size_t turn)
+{
+    ClusterIds some;
+    for (std::size_t taken = 0; taken < std::min(kClustersInTurn, ids.size()); ++taken) {
+        some.insert(ids[(turn * kClustersInTurn + taken) % ids.size()]);
+    }
+    return some;
+}
+
 } // namespace
 
 ClusterNews::ClusterNews(const UiContext& context, QWidget& list)
@@ -148,18 +157,23 @@ ClusterIds ClusterNews::takeDue()
 {
     ClusterIds due = std::exchange(m_restless, {}); // once more, for what has just ended
     const std::vector<ClusterId> ids = m_context.clusters.clusters();
-    const TimePoint now = m_context.clock.now();
+    std::vector<ClusterId> silent;
     for (const ClusterId& id : ids) {
         const auto* service = m_context.clusters.service(id);
-        if (!isWatched(*service->status()->snapshot, now) || service->activeChange()
-            || !service->activeActs().empty() || activeExchange(m_context, id) != nullptr) {
+        if (service->activeChange() || !service->activeActs().empty()
+            || activeExchange(m_context, id) != nullptr) {
             m_restless.insert(id);
             due.insert(id);
+        } else if (!isWatched(*service->status()->snapshot, m_context.clock.now())) {
+            silent.push_back(id);
         }
     }
-    for (std::size_t taken = 0; taken < std::min(kClustersInTurn, ids.size()); ++taken) {
-        due.insert(ids[m_turn++ % ids.size()]);
+    // When all fall silent because this computer is too busy, the window must not add to that.
+    for (const ClusterId& id : inTurn(silent, m_turn)) {
+        m_restless.insert(id);
+        due.insert(id);
     }
+    due.merge(inTurn(ids, m_turn++));
     return due;
 }
 

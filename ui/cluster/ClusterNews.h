@@ -25,9 +25,7 @@ class ClusterNews final : public QObject {
 
 public:
     ClusterNews(const UiContext& context, QWidget& list);
-    /// For news that this object does not follow: of every cluster, or of none in particular.
-    void markAll();
-    void passOnSoon();
+    void passOnSoon(); ///< for news that this object does not follow, of no cluster in particular
     /// Call once a second. Returns the clusters whose ages or work may have changed without news,
     /// and a few of the others in turn.
     [[nodiscard]] ClusterIds takeDue();
@@ -43,6 +41,7 @@ private:
     void onStatus(const ClusterId& id);
     void onNeeds();
     void markEach();
+    void markAll();
     void passOn();
 
     const UiContext& m_context;

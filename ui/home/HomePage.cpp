@@ -63,6 +63,7 @@ HomePage::HomePage(const UiContext& context, QWidget* parent)
     followChanges();
 }
 
+/// Certificates, backups and updates arrive cluster by cluster, and `tick` picks them up in turn.
 void HomePage::followChanges()
 {
     m_news = new ClusterNews(m_context, *this);
@@ -75,14 +76,6 @@ void HomePage::followChanges()
         m_outages.reset();
         m_news->passOnSoon();
     });
-    connect(&m_backups, &service::LastBackups::changed, m_news, &ClusterNews::markAll);
-    if (m_context.certificates != nullptr) {
-        connect(m_context.certificates, &service::CertificateService::changed, m_news,
-                &ClusterNews::markAll);
-    }
-    if (m_context.updates != nullptr) {
-        connect(m_context.updates, &service::UpdateWatch::changed, m_news, &ClusterNews::markAll);
-    }
 }
 
 void HomePage::openCell(const QString& id)

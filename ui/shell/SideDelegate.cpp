@@ -115,7 +115,7 @@ void SideDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                       static_cast<int>((stacked ? near : far) | Qt::AlignVCenter), caption);
     painter->setFont(m_theme.font(chosen ? TextStyle::Strong : TextStyle::Body));
     painter->setPen(ink);
-    const double taken = stacked ? 0 : captionWidth + pad;
+    const double taken = stacked || caption.isEmpty() ? 0 : captionWidth + pad;
     const QRectF nameRect(left, box.top(), box.right() - pad - taken - left, box.height() - below);
     const QString name =
         painter->fontMetrics().elidedText(index.data(Qt::DisplayRole).toString(), Qt::ElideMiddle,

@@ -205,7 +205,8 @@ TEST_F(Estate, ASecurityFixHasABadgeAndAnAgeAndLeadsToUpdates)
     watchUpdates();
     updates->note(clusters->clusters().front(), {host});
     EXPECT_TRUE(test::waitUntil([&] { return badgeOf(u"Updates"_s) == u"1 security"; }));
-    EXPECT_THAT(cell(0, "updates").toStdString(), testing::StartsWith("1 security for 23 days"));
+    EXPECT_TRUE(
+        test::waitUntil([&] { return cell(0, "updates").startsWith(u"1 security for 23 days"); }));
     EXPECT_EQ(cell(1, "updates"), u"–");
     EXPECT_EQ(window->findChild<Pane*>(u"updatesPane"_s), nullptr);
 
