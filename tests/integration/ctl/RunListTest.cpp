@@ -24,8 +24,8 @@ protected:
         m_hosts.write("home/systems/db/db-tidy.yaml",
                       "format: 1\nid: db-tidy\ntitle: Tidy\nsystem: db\nneeds-package: false\n"
                       "checks: []\nusers: {impact: None., cut-off: false}\n"
-                      "parameters: [{id: node, type: text, title: Node, default: a}]\n"
-                      "steps: [{on-nodes: {nodes: $node, steps: [{do: run, title: Do, "
+                      "parameters: [{id: where, type: text, title: Node, default: a}]\n"
+                      "steps: [{on-nodes: {nodes: $where, steps: [{do: run, title: Do, "
                       "limit: 1 min, action: tidy}]}}]\n");
         m_shop = connectAndRun(u"shop"_s, u"production"_s, u"a"_s, u"CHG-1"_s);
         m_lab = connectAndRun(u"lab"_s, u"test"_s, u"b"_s, u"CHG-10"_s);
@@ -35,9 +35,8 @@ protected:
     {
         said(u"connect --system db --name %1 --environment %2 --accept-system --ssh-config "
              "~/config %3"_s.arg(name, environment, host));
-        said(
-            u"plan --cluster %1 --procedure db-tidy --param node=%2 --ticket %3 -o ~/%1.yaml"_s.arg(
-                name, host, ticket));
+        said(u"plan --cluster %1 --procedure db-tidy --param where=%2 --ticket %3 -o ~/%1.yaml"_s
+                 .arg(name, host, ticket));
         said(u"upgrade --cluster %1 --plan ~/%1.yaml --yes"_s.arg(name));
         return listed(u"--local"_s).value(0);
     }
