@@ -4,6 +4,8 @@
 #include "tests/integration/ctl/Ctl.h"
 #include "tests/support/StandInHosts.h"
 
+#include <QJsonArray>
+
 namespace quorate::ctltest {
 namespace {
 

@@ -6,6 +6,8 @@
 #include "tests/fixtures/UnpatchedEtcd.h"
 #include "tests/support/Test.h"
 
+#include <QCoreApplication>
+
 namespace quorate::service {
 namespace {
 
