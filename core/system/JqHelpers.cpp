@@ -18,6 +18,8 @@ constexpr Millis kShortTime{250};
 /// A helper is short of a processor if it takes this long, and twice the time that it may use.
 constexpr Millis kOverdueAfter = Seconds(2);
 constexpr int kTimesOverdueMax = 12;
+/// If a quick call waits longer, the responses that it judges are about to stop counting.
+constexpr Millis kQuickWaitMax = Seconds(5);
 
 } // namespace
 
@@ -48,7 +50,7 @@ JqHelpers::~JqHelpers()
 Async<QJsonObject> JqHelpers::send(Call call)
 {
     const Resolver<QJsonObject> reply;
-    m_waiting.push_back({std::move(call), reply});
+    m_waiting.push_back({std::move(call), reply, m_clock->now()});
     dispatch();
     return reply.future();
 }
@@ -68,8 +70,10 @@ void JqHelpers::forget(const QObject* owner)
     std::vector<Pending> cancelled =
         takeWaiting([owner](const Pending& each) { return each.call.owner == owner; });
     for (Lane& lane : m_lanes) {
-        if (lane.current && lane.current->call.owner == owner) {
-            cancelled.push_back({.reply = std::exchange(lane.current->reply, std::nullopt)});
+        for (Pending& each : lane.sent) {
+            if (each.call.owner == owner) {
+                cancelled.push_back({.reply = std::exchange(each.reply, std::nullopt)});
+            }
         }
     }
     std::erase_if(m_slowCallers,
@@ -97,7 +101,7 @@ void JqHelpers::dispatch()
 {
     for (auto next = m_waiting.begin(); next != m_waiting.end();) {
         Lane& lane = m_lanes.at(std::size_t(paceOf(*next)));
-        if (lane.current) {
+        if (next->isSlow && !lane.sent.empty()) {
             ++next;
             continue;
         }
@@ -106,20 +110,35 @@ void JqHelpers::dispatch()
     }
 }
 
+Millis JqHelpers::timeOf(const Pending& pending)
+{
+    const Millis whole = pending.call.processorTimeMax;
+    return pending.isSlow ? whole : std::min(kShortTime, whole);
+}
+
 void JqHelpers::begin(Lane& lane, Pending pending)
 {
-    const Call& call = pending.call;
-    const Millis time =
-        pending.isSlow ? call.processorTimeMax : std::min(kShortTime, call.processorTimeMax);
     if (lane.process == nullptr) {
         startProcess(lane);
     }
+    const Call& call = pending.call;
     const QJsonArray request{call.program, call.input, qint64{call.processorTimeMax.count()},
-                             qint64{time.count()}};
+                             qint64{timeOf(pending).count()}};
     lane.process->write(QJsonDocument(request).toJson(QJsonDocument::Compact) + '\n');
-    lane.current = std::move(pending);
+    lane.sent.push_back(std::move(pending));
+    if (lane.sent.size() == 1) {
+        timeFirst(lane);
+    }
+}
+
+void JqHelpers::timeFirst(Lane& lane)
+{
     lane.timesOverdue = 0;
-    lane.overdue.start(kOverdueAfter + 2 * time);
+    if (lane.sent.empty()) {
+        lane.overdue.stop();
+    } else {
+        lane.overdue.start(kOverdueAfter + 2 * timeOf(lane.sent.front()));
+    }
 }
 
 void JqHelpers::startProcess(Lane& lane)
@@ -132,7 +151,7 @@ void JqHelpers::startProcess(Lane& lane)
     os::giveOwnGroup(*process); // Ctrl-C is meant for the run
     connect(process, &QProcess::readyRead, this, [this, &lane] { read(lane); });
     connect(process, &QProcess::finished, this, [this, &lane](int status) {
-        if (status == os::kOutOfTime && lane.current) {
+        if (status == os::kOutOfTime && !lane.sent.empty()) {
             onOutOfTime(lane);
         } else {
             abort(lane, jqFailure(Text::tr("it ran out of memory or crashed")));
@@ -155,23 +174,45 @@ void JqHelpers::startProcess(Lane& lane)
 
 void JqHelpers::read(Lane& lane)
 {
-    const JsonLimits limits{.bytesMax = lane.current ? lane.current->call.replyBytesMax : 0,
-                            .valuesMax = kReplyValuesMax};
-    if (lane.process->bytesAvailable() > limits.bytesMax) {
-        abort(lane, jqFailure(Text::tr("its output is too large")));
-    } else if (lane.process->canReadLine()) {
-        finish(lane,
-               parseJsonObject(lane.process->readLine(), limits).map_error([](const Error& error) {
-                   return jqFailure(error.message);
-               }));
+    std::vector<std::pair<Resolver<QJsonObject>, Result<QJsonObject>>> replies;
+    const auto bytesMax = [&lane] {
+        return lane.sent.empty() ? 0 : lane.sent.front().call.replyBytesMax;
+    };
+    const Error tooLarge = jqFailure(Text::tr("its output is too large"));
+    while (!lane.sent.empty() && lane.process->canReadLine()) {
+        const JsonLimits limits{.bytesMax = bytesMax(), .valuesMax = kReplyValuesMax};
+        const QByteArray line = lane.process->readLine();
+        const Pending done = std::move(lane.sent.front());
+        lane.sent.pop_front();
+        timeFirst(lane);
+        if (paceOf(done) == Pace::Quick && m_clock->now() - done.madeAt > kQuickWaitMax) {
+            m_clock->noteOverload();
+        }
+        if (!done.isSlow) {
+            m_slowCallers.erase(callerOf(done.call));
+        }
+        if (done.reply && line.size() > limits.bytesMax) {
+            replies.emplace_back(*done.reply, fail(tooLarge));
+        } else if (done.reply) {
+            replies.emplace_back(*done.reply,
+                                 parseJsonObject(line, limits).map_error([](const Error& error) {
+                                     return jqFailure(error.message);
+                                 }));
+        }
+    }
+    if (lane.process->bytesAvailable() > bytesMax()) {
+        abort(lane, tooLarge);
+    } else {
+        dispatch();
+    }
+    for (const auto& [out, reply] : replies) { // last, because each may destroy this object
+        out.resolve(reply);
     }
 }
 
 void JqHelpers::onOutOfTime(Lane& lane)
 {
-    dropProcess(lane);
-    lane.overdue.stop();
-    Pending late = *std::exchange(lane.current, std::nullopt);
+    Pending late = dropProcess(lane).value_or(Pending());
     m_slowPrograms.insert(late.call.program);
     if (!late.isSlow) {
         if (late.reply) {
@@ -205,34 +246,31 @@ void JqHelpers::onOverdue(Lane& lane)
     }
 }
 
-void JqHelpers::dropProcess(Lane& lane)
+std::optional<JqHelpers::Pending> JqHelpers::dropProcess(Lane& lane)
 {
     QProcess* process = std::exchange(lane.process, nullptr);
     process->disconnect();
     if (process->state() == QProcess::NotRunning) {
         process->deleteLater();
-        return;
+    } else {
+        connect(process, &QProcess::finished, process, &QObject::deleteLater);
+        process->kill();
     }
-    connect(process, &QProcess::finished, process, &QObject::deleteLater);
-    process->kill();
+    lane.overdue.stop();
+    const std::deque<Pending> sent = std::exchange(lane.sent, {});
+    if (sent.empty()) {
+        return std::nullopt;
+    }
+    m_waiting.insert(m_waiting.begin(), sent.begin() + 1, sent.end());
+    return sent.front();
 }
 
 void JqHelpers::abort(Lane& lane, const Error& error)
 {
-    dropProcess(lane);
-    finish(lane, fail(error));
-}
-
-void JqHelpers::finish(Lane& lane, const Result<QJsonObject>& reply)
-{
-    lane.overdue.stop();
-    const std::optional<Pending> done = std::exchange(lane.current, std::nullopt);
-    if (done && !done->isSlow) {
-        m_slowCallers.erase(callerOf(done->call));
-    }
+    const std::optional<Pending> failed = dropProcess(lane);
     dispatch();
-    if (done && done->reply) {
-        done->reply->resolve(reply);
+    if (failed && failed->reply) {
+        failed->reply->resolve(fail(error));
     }
 }
 

@@ -55,11 +55,14 @@ private:
     struct Pending {
         Call call{};
         std::optional<Resolver<QJsonObject>> reply{}; ///< empty once it is cancelled
+        TimePoint madeAt{};
         bool isSlow = false;
     };
     struct Lane {
         QProcess* process = nullptr;
-        std::optional<Pending> current{};
+        /// The first is being evaluated. Sending one at a time would cost each call a turn of the
+        /// event loop, which is long when there are many clusters.
+        std::deque<Pending> sent{};
         QTimer overdue{};
         int timesOverdue = 0;
     };
@@ -74,10 +77,12 @@ private:
     void onOutOfTime(Lane& lane);
     void onOverdue(Lane& lane);
     void abort(Lane& lane, const Error& error);
-    void finish(Lane& lane, const Result<QJsonObject>& reply);
+    static void timeFirst(Lane& lane);
+    [[nodiscard]] static Millis timeOf(const Pending& pending);
     template <typename Test>
     [[nodiscard]] std::vector<Pending> takeWaiting(const Test& test);
-    static void dropProcess(Lane& lane);
+    /// Returns the call that it was evaluating. The others wait again.
+    [[nodiscard]] std::optional<Pending> dropProcess(Lane& lane);
 
     std::shared_ptr<const Clock> m_clock;
     std::array<Lane, 4> m_lanes; ///< by Pace

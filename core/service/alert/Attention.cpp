@@ -37,6 +37,13 @@ std::set<QString> idsOf(const std::vector<Need>& needs)
     return ids;
 }
 
+bool isSimulated(const Need& need, ClusterRegistry& clusters)
+{
+    const ClusterService* service =
+        need.kind == Need::Kind::Pool ? clusters.service(need.cluster) : nullptr;
+    return service != nullptr && service->status()->practice;
+}
+
 /// When the run began to wait: the latest pause, or start or end of a step.
 std::optional<TimePoint> waitsSince(const run::RunView& view)
 {
@@ -529,7 +536,12 @@ void Attention::look()
 
 void Attention::lookAt(const ClusterId& cluster)
 {
-    const bool hasChanged = renew(cluster);
+    bool hasChanged = renew(cluster);
+    for (const Need& need : m_needs) {
+        if (isSimulated(need, m_clusters)) { // it gives way to any real cluster
+            hasChanged = renew(need.cluster) || hasChanged;
+        }
+    }
     if (renew({}) || hasChanged) {
         publish();
     }
@@ -559,10 +571,8 @@ void Attention::publish()
     m_found = std::move(remaining);
     std::ranges::stable_sort(needs, std::ranges::greater(), &Need::severity);
     // Simulated usage never stands above anything else.
-    std::ranges::stable_partition(needs, [this](const Need& need) {
-        return need.kind != Need::Kind::Pool
-               || !m_clusters.service(need.cluster)->status()->practice;
-    });
+    std::ranges::stable_partition(
+        needs, [this](const Need& need) { return !isSimulated(need, m_clusters); });
     if (needs == m_needs) {
         return;
     }

@@ -86,7 +86,6 @@ ClusterServiceImpl::ClusterServiceImpl(Context& context, store::ClusterProfile p
     connect(&m_link, &ClusterLink::leaseNamespaceChanged, this, [this] { m_lease.reset(); });
     connect(&m_acts, &ClusterActs::settled, this, &ClusterServiceImpl::publishSoon);
     m_publishSoon.setSingleShot(true);
-    m_tick.setInterval(kTick);
     m_tick.setTimerType(Qt::VeryCoarseTimer);
     m_leaseTimer.setInterval(kLeaseInterval);
     m_leaseTimer.setTimerType(Qt::VeryCoarseTimer);
@@ -211,7 +210,9 @@ bool ClusterServiceImpl::holdsBack(const ClusterStatus& status)
 void ClusterServiceImpl::publish()
 {
     m_publishSoon.stop();
-    m_tick.start(); // restart the interval
+    const bool isOneOfMany = isLargeCluster(m_context.hostsInForeground)
+                             && m_context.hostsInForeground > m_link.polls()->records().size();
+    m_tick.start(m_link.isForeground() && !isOneOfMany ? kTick : kTickUnseen);
     const TimePoint now = m_context.clock->now();
     auto status = std::make_shared<ClusterStatus>();
     status->snapshot = makeSnapshot(now);

@@ -141,7 +141,7 @@ void rememberMachine(const Context& context, const ClusterId& cluster, const Obs
 {
     const auto fact = seen.self.facts.find(kMachineFact.toString());
     if (fact == seen.self.facts.end()
-        || fact->second == storedMachine(context, cluster, seen.node)) {
+        || fact->second == knownMachine(context, cluster, seen.node)) {
         return;
     }
     if (const auto stored = context.store.setSetting(machineKey(cluster, seen.node), fact->second);

@@ -7,6 +7,7 @@ Measures Quorate with many clusters and many stored runs. ../README.md describes
 
 import os
 import shutil
+import signal
 import sys
 import tempfile
 import time
@@ -212,6 +213,7 @@ def main() -> None:
     parts = sys.argv[2:] or list(known)
     if len(sys.argv) < 2 or not set(parts) <= set(known):
         sys.exit(__doc__)
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that it cleans up
     with tempfile.TemporaryDirectory(prefix="quorate-estate.") as name:
         folder = Path(name)
         os.environ.update(

@@ -95,6 +95,7 @@ TEST_F(ByHand, AClusterWhoseNodesHaveChangedIsScannedAlone)
     };
     moveTo(0, text("127.0.0.1"));
     moveTo(1, text("127.0.0.2"));
+    ASSERT_TRUE(certificates.setEndpoints({}));
     CertificateServiceImpl watched{context, two};
     watched.watch();
     ASSERT_TRUE(test::waitFor(watched.look()));

@@ -181,6 +181,17 @@ TEST_F(SharedJq, AnEndlessProgramNeitherStallsNorFailsOthers)
     test::waitUntil([this] { return helpers.findChildren<QProcess*>().size() <= 4; });
 }
 
+TEST_F(SharedJq, CallsNeedNoTurnOfTheEventLoopEach)
+{
+    std::vector<Async<QJsonObject>> calls(50);
+    std::ranges::generate(calls, [this] { return call(u"a"_s, false, kHour); });
+    auto* helper = helpers.findChild<QProcess*>();
+    EXPECT_GT(helper->bytesToWrite(), 50 * 30) << "all are on their way";
+    for (const Async<QJsonObject>& each : calls) {
+        EXPECT_EQ(test::waitFor(each).value_or(QJsonObject()).value(u"outputs"), QJsonArray{1});
+    }
+}
+
 TEST_F(SharedJq, ANodeWhoseAnswerNoLongerLoopsIsJudgedAgain)
 {
     EXPECT_EQ(test::waitFor(call(u"a"_s, true, Seconds(1))).error().code, u"bad-observation"_s);
