@@ -92,6 +92,7 @@ std::map<QString, OptionSpec> allOptions()
     const auto add = [&all](const OptionSpec& option) {
         all.try_emplace(withoutDashes(QLatin1String(option.name)), option);
     };
+    add(kOutputOption); // most commands give it this meaning
     std::ranges::for_each(commonOptions(), add);
     for (const CommandSpec& command : commands()) {
         std::ranges::for_each(command.options, add);

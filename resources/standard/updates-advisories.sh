@@ -85,7 +85,7 @@ installed_with_times() {
     { name = $1; sub(/:.*/, "", name); print "installed=" $0 (NF == 2 ? " @" time[name, $2] : "") }' /proc/stat -
 }
 
-# FOLDER, which is /etc. Amazon Linux 2023 shows only the packages of the release that it is locked to, which never change.
+# FOLDER, which is /etc. Amazon Linux 2023 offers only the packages of the release that it is locked to.
 release_lock_facts() {
   grep -qs '^PLATFORM_ID="*platform:al2023' "$1/os-release" || return 0
   grep -qsx latest "$1/dnf/vars/releasever" ||

@@ -195,13 +195,16 @@ TEST_F(CtlAllClusters, ACommandAboutOneClusterOrRunSignsInToNoOther)
     hosts.write("a/facts", "installed=tool 1\nready=tool 1 2\n");
     hosts.write("otherhost-1/logins", "");
     const auto expectAlone = [this](const QByteArray& line) {
-        const auto outcome = test::runProgram(Ctl::program(), wordsOf(line), Seconds(120));
+        test::ChildProcess process;
+        process.setWorkingDirectory(hosts.path("local")); // some commands write files
+        process.start(Ctl::program(), wordsOf(line));
+        const int exitCode = process.waitForEnd(Seconds(120));
         EXPECT_EQ(hosts.logins("otherhost-1"), 0) << line.toStdString();
         hosts.write("otherhost-1/logins", "");
-        return outcome;
+        return exitCode;
     };
     expectAlone("plan --cluster db --procedure demo-live -o ~/plan.yaml");
-    ASSERT_EQ(expectAlone("upgrade --plan ~/plan.yaml --yes").exitCode, 0);
+    ASSERT_EQ(expectAlone("upgrade --plan ~/plan.yaml --yes"), 0);
     const QByteArray run =
         call("run list --cluster db").last().value(u"runs")[0][u"id"].toString().toUtf8();
     ASSERT_FALSE(run.isEmpty());

@@ -37,7 +37,7 @@ TEST(Recording, RedactsSecretsAndNothingElse)
                              "curl -u me@example.org:%1 x",
                              "curl -fsu me:%1 x",
                              "curl -ume:%1 x",
-                             "REDISCLI_AUTH=%1 redis-cli ping",
+                             "env REDISCLI_AUTH=%1 redis-cli ping",
                              "ETCDCTL_USER=root:%1 etcdctl",
                              "sqlcmd -U sa -P %1 -Q x",
                              "Authorization: ApiKey %1",

@@ -5,6 +5,7 @@
 #include "app/quoratectl/commands/estate/AllClusters.h"
 #include "app/quoratectl/commands/updates/PendingUpdates.h"
 #include "core/domain/ClusterSize.h"
+#include "core/product/PendingFixes.h"
 #include "core/product/UpdateBoard.h"
 #include "core/product/VersionOffers.h"
 #include "core/service/work/Offers.h"
@@ -157,11 +158,15 @@ ClusterLine lineOfSurvey(const UpdateSurvey& survey, TimePoint now)
 {
     const TextList doubts = product::doubtsAbout(survey, now);
     const TextList news = product::updateNews(survey, now);
+    const Text overdue = product::overdueText(product::missingFixes(survey), now);
     ClusterLine line{
         Concern::None, doubts.isEmpty() ? kDone : kCouldNotTell, Text::tr("Up to date"),
-        Text::sentences(TextList{product::updatesSentence(survey, now)} + doubts.mid(0, 1)),
+        Text::sentences({overdue, product::updatesSentence(survey, now), doubts.value(0)}),
         updateSurveyJson(survey, now)};
-    if (!doubts.isEmpty()) {
+    if (!overdue.isEmpty()) {
+        line.concern = Concern::Failure;
+        line.state = Text::tr("Overdue fixes");
+    } else if (!doubts.isEmpty()) {
         line.concern = Concern::Unknown;
         line.state = Text::tr("Unknown");
     } else if (product::patchNews(survey, now).securityUpdates > 0) {
