@@ -51,6 +51,10 @@ constexpr NoText kNoTexts[] = {
     {"^core/(metering/)?store/",
      "\\b(SELECT|INSERT|UPDATE|DELETE|CREATE|ALTER|PRAGMA|BEGIN|FROM|WHERE|ORDER BY|AND|JOIN|"
      "VALUES|LIMIT|LOCK TABLE|TEXT|INTEGER|BIGINT|SET)\\b| = \\?|^[a-z_]+(, [a-z_]+){3}"},
+    {"^core/store/(Migrations|RunIndex)",
+     R"( ON run_index |\bNEW\.|instr\(|[<=] \?$| IN \()"}, // SQL
+    {"^core/domain/Updates", "^ low "},                    // severities of advisories
+    {"^core/service/(alert/ActivityFeed|estate/GroupHints)", R"(^\^.*\$$)"}, // patterns
     {"^core/platform/.*/KubeClient", "'GMT'"},
     {"^core/(ssh/|platform/described/)",
      R"(\bq_[a-z]|\b(eval|exec|printf|exit)\b[ ;]|\$[?(Q]|^[;&| ]+[a-z]+ )"}, // shell
