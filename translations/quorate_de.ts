@@ -1443,6 +1443,14 @@
         <source>Counts</source>
         <translation>Zählt</translation>
     </message>
+    <message>
+        <source>%1 security for %2</source>
+        <translation>Sicherheit: %1, Wartezeit: %2</translation>
+    </message>
+    <message>
+        <source>just now</source>
+        <translation>gerade eben</translation>
+    </message>
 </context>
 <context>
     <name>Support</name>
@@ -12151,14 +12159,6 @@
         <translation>%1 zum Primärserver machen</translation>
     </message>
     <message numerus="yes">
-        <source>All clusters · %n issues</source>
-        <comment>All clusters · %n issue</comment>
-        <translation>
-            <numerusform>Alle Cluster · %n Problem</numerusform>
-            <numerusform>Alle Cluster · %n Probleme</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n more issues need attention</source>
         <comment>%n more issue needs attention</comment>
         <translation>
@@ -13831,10 +13831,6 @@
     <message>
         <source>act only if the run is at this step, as numbered by run show</source>
         <translation>nur ausführen, wenn der Lauf bei diesem Schritt ist (Nummer laut run show)</translation>
-    </message>
-    <message>
-        <source>List the runs</source>
-        <translation>Läufe auflisten</translation>
     </message>
     <message>
         <source>Show a run, step by step</source>
@@ -18201,10 +18197,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>The actions of the unfinished run still use the settings in its plan. To change those, cancel the run and plan again.</source>
         <translation>Die Aktionen des nicht abgeschlossenen Laufs verwenden weiter die Einstellungen seines Plans. Um diese zu ändern, brechen Sie den Lauf ab und planen Sie erneut.</translation>
-    </message>
-    <message>
-        <source>Find out which systems an SSH host runs, and their other members</source>
-        <translation>Erkennen, welche Systeme auf einem SSH-Host laufen und welche weiteren Mitglieder sie haben</translation>
     </message>
     <message>
         <source>Show each host&apos;s settings and where they come from</source>
@@ -25088,10 +25080,6 @@ worker.ajp13_worker.secret=changeit</translation>
         <translation>libsecret ist nicht installiert</translation>
     </message>
     <message>
-        <source>Connect to a cluster and save it. Give --system and the hosts, as [KIND=][USER@]HOST[:PORT], or a cluster file or a practice node&apos;s address</source>
-        <translation>Mit einem Cluster verbinden und ihn speichern. Geben Sie --system und die Hosts als [KIND=][USER@]HOST[:PORT] an, oder eine Clusterdatei oder die Adresse eines Übungsknotens</translation>
-    </message>
-    <message>
         <source>
 Exit codes: 0 success, 1 refused or failed, 2 usage error, 3 outcome unknown.
 For status: 0 healthy, 1 degraded or at risk, 2 not serving, 3 unknown or any error.
@@ -30543,6 +30531,1118 @@ Weitere Hilfe
         <source>The verdict is about whole pools. In the tables and charts, only usage that matches the filter is counted</source>
         <translation>Das Ergebnis gilt für ganze Pools. In den Tabellen und Diagrammen zählt nur die Nutzung, die zum Filter passt</translation>
     </message>
+    <message>
+        <source>This computer is too busy to poll the hosts in time</source>
+        <translation>Dieser Computer ist zu ausgelastet, um die Hosts rechtzeitig abzufragen</translation>
+    </message>
+    <message>
+        <source>Reduce its load, or watch fewer clusters from it</source>
+        <translation>Verringern Sie seine Last, oder überwachen Sie von ihm aus weniger Cluster</translation>
+    </message>
+    <message>
+        <source>the id that an export has written</source>
+        <translation>die ID, die ein Export geschrieben hat</translation>
+    </message>
+    <message>
+        <source>a list of package names or patterns</source>
+        <translation>eine Liste von Paketnamen oder Mustern</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a package name or a pattern</source>
+        <translation>„%1“ ist weder ein Paketname noch ein Muster</translation>
+    </message>
+    <message>
+        <source>Give a name without version or architecture, such as curl, or a pattern such as linux-*</source>
+        <translation>Geben Sie einen Namen ohne Version und Architektur an, etwa curl, oder ein Muster wie linux-*</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clusters lack security fixes</source>
+        <comment>%n cluster lacks security fixes</comment>
+        <translation>
+            <numerusform>%n Cluster fehlen Sicherheitsupdates</numerusform>
+            <numerusform>%n Clustern fehlen Sicherheitsupdates</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The oldest has been pending for %1</source>
+        <translation>Wartezeit des ältesten: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clusters have pending updates</source>
+        <comment>%n cluster has pending updates</comment>
+        <translation>
+            <numerusform>%n Cluster hat ausstehende Updates</numerusform>
+            <numerusform>%n Cluster haben ausstehende Updates</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No cluster has hosts whose updates can be listed</source>
+        <translation>Kein Cluster hat Hosts, deren Updates sich auflisten lassen</translation>
+    </message>
+    <message>
+        <source>All hosts that are covered are up to date</source>
+        <translation>Alle erfassten Hosts sind aktuell</translation>
+    </message>
+    <message>
+        <source>%1, %2 unknown</source>
+        <translation>%1, %2 unbekannt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts</source>
+        <comment>%n host</comment>
+        <translation>
+            <numerusform>%n Host</numerusform>
+            <numerusform>%n Hosts</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>Läuft</translation>
+    </message>
+    <message>
+        <source>Runs on %1 of %2</source>
+        <translation>Läuft auf %1 von %2</translation>
+    </message>
+    <message>
+        <source>Installed, awaits a restart</source>
+        <translation>Installiert, wartet auf Neustart</translation>
+    </message>
+    <message>
+        <source>Has %1</source>
+        <translation>Hat %1</translation>
+    </message>
+    <message>
+        <source>Another release: %1</source>
+        <translation>Anderes Release: %1</translation>
+    </message>
+    <message>
+        <source>reboot</source>
+        <translation>Neustart</translation>
+    </message>
+    <message>
+        <source>Excluded on %1</source>
+        <translation>Ausgeschlossen auf %1</translation>
+    </message>
+    <message>
+        <source>Held back on %1</source>
+        <translation>Zurückgehalten auf %1</translation>
+    </message>
+    <message>
+        <source>Not installable on %1</source>
+        <translation>Nicht installierbar auf %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 have %2</source>
+        <comment>%1 has %2</comment>
+        <translation>
+            <numerusform>%1 hat %2</numerusform>
+            <numerusform>%1 haben %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>critical</source>
+        <translation>kritisch</translation>
+    </message>
+    <message>
+        <source>important</source>
+        <translation>wichtig</translation>
+    </message>
+    <message>
+        <source>moderate</source>
+        <translation>mittel</translation>
+    </message>
+    <message>
+        <source>low</source>
+        <translation>niedrig</translation>
+    </message>
+    <message>
+        <source>not rated</source>
+        <translation>nicht eingestuft</translation>
+    </message>
+    <message>
+        <source>May be a security fix</source>
+        <translation>Möglicherweise ein Sicherheitsupdate</translation>
+    </message>
+    <message>
+        <source>Security (%1)</source>
+        <translation>Sicherheit (%1)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n CVEs</source>
+        <comment>%n CVE</comment>
+        <translation>
+            <numerusform>%n CVE</numerusform>
+            <numerusform>%n CVEs</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>less than a day</source>
+        <translation>weniger als ein Tag</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n days</source>
+        <comment>%n day</comment>
+        <translation>
+            <numerusform>%n Tag</numerusform>
+            <numerusform>%n Tage</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The repositories of %n updates do not say which are security fixes</source>
+        <comment>The repository of %n update does not say whether it is a security fix</comment>
+        <translation>
+            <numerusform>Die Paketquelle von %n Update gibt nicht an, ob es ein Sicherheitsupdate ist</numerusform>
+            <numerusform>Die Paketquellen von %n Updates geben nicht an, welche davon Sicherheitsupdates sind</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The security fix for %1 has been pending for %2</source>
+        <translation>Das Sicherheitsupdate für %1 steht aus (Wartezeit: %2)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more are overdue</source>
+        <comment>%n more is overdue</comment>
+        <translation>
+            <numerusform>%n weiteres ist überfällig</numerusform>
+            <numerusform>%n weitere sind überfällig</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Planned outage</source>
+        <translation>Geplanter Ausfall</translation>
+    </message>
+    <message>
+        <source>Not served when last tested</source>
+        <translation>Beim letzten Test nicht bedient</translation>
+    </message>
+    <message>
+        <source>Interrupted for at least %1</source>
+        <translation>Mindestens %1 unterbrochen</translation>
+    </message>
+    <message>
+        <source>Interrupted for %1</source>
+        <translation>%1 unterbrochen</translation>
+    </message>
+    <message>
+        <source>Served when tested</source>
+        <translation>Bei Tests bedient</translation>
+    </message>
+    <message>
+        <source>Served</source>
+        <translation>Bedient</translation>
+    </message>
+    <message>
+        <source>The state of some clusters is unknown, and an outage may go unnoticed</source>
+        <translation>Der Zustand einiger Cluster ist unbekannt, und ein Ausfall kann unbemerkt bleiben</translation>
+    </message>
+    <message>
+        <source>Show all clusters</source>
+        <translation>Alle Cluster anzeigen</translation>
+    </message>
+    <message>
+        <source>%1 is an appliance, and has its own upgrade</source>
+        <translation>%1 ist eine Appliance und hat ein eigenes Upgrade</translation>
+    </message>
+    <message>
+        <source>%1 is a practice cluster, and has no operating system to patch</source>
+        <translation>%1 ist ein Übungscluster und hat kein Betriebssystem zum Patchen</translation>
+    </message>
+    <message>
+        <source>%1 is reached through an API that does not list its hosts&apos; updates</source>
+        <translation>%1 wird über eine API erreicht, die die Updates der Hosts nicht auflistet</translation>
+    </message>
+    <message>
+        <source>The host has not answered yet</source>
+        <translation>Der Host hat noch nicht geantwortet</translation>
+    </message>
+    <message>
+        <source>Security fix overdue</source>
+        <translation>Sicherheitsupdate überfällig</translation>
+    </message>
+    <message>
+        <source>Packages excluded: %1</source>
+        <translation>Pakete ausgeschlossen: %1</translation>
+    </message>
+    <message>
+        <source>Packages no longer excluded: %1</source>
+        <translation>Pakete nicht mehr ausgeschlossen: %1</translation>
+    </message>
+    <message>
+        <source>Packages can be excluded only on hosts that are managed over SSH</source>
+        <translation>Pakete lassen sich nur auf Hosts ausschließen, die über SSH verwaltet werden</translation>
+    </message>
+    <message>
+        <source>Convert the inventory with: ansible-inventory -i INVENTORY --list &gt; inventory.json</source>
+        <translation>Wandeln Sie das Inventar um mit: ansible-inventory -i INVENTORY --list &gt; inventory.json</translation>
+    </message>
+    <message>
+        <source>This is not the JSON that ansible-inventory --list prints</source>
+        <translation>Dies ist nicht das JSON, das ansible-inventory --list ausgibt</translation>
+    </message>
+    <message>
+        <source>Its %1 is encrypted, or a template that only Ansible can fill in</source>
+        <translation>Sein Wert für %1 ist verschlüsselt oder eine Vorlage, die nur Ansible ausfüllen kann</translation>
+    </message>
+    <message>
+        <source>Give the user yourself, with --user</source>
+        <translation>Geben Sie den Benutzer selbst mit --user an</translation>
+    </message>
+    <message>
+        <source>Put the plain value into the JSON</source>
+        <translation>Tragen Sie den Wert im Klartext in das JSON ein</translation>
+    </message>
+    <message>
+        <source>Its connection is %1, not SSH</source>
+        <translation>Seine Verbindungsart ist %1, nicht SSH</translation>
+    </message>
+    <message>
+        <source>Its address, port or user is not valid for SSH</source>
+        <translation>Seine Adresse, sein Port oder sein Benutzer ist für SSH ungültig</translation>
+    </message>
+    <message>
+        <source>Correct it in the inventory</source>
+        <translation>Korrigieren Sie die Angabe im Inventar</translation>
+    </message>
+    <message numerus="yes">
+        <source>The inventory has %n hosts, but must have 1 to %1</source>
+        <comment>The inventory has %n host, but must have 1 to %1</comment>
+        <translation>
+            <numerusform>Das Inventar hat %n Host, muss aber 1 bis %1 haben</numerusform>
+            <numerusform>Das Inventar hat %n Hosts, muss aber 1 bis %1 haben</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check the inventory that you gave to ansible-inventory</source>
+        <translation>Prüfen Sie das Inventar, das Sie an ansible-inventory übergeben haben</translation>
+    </message>
+    <message>
+        <source>The inventory cannot be read: %1</source>
+        <translation>Das Inventar kann nicht gelesen werden: %1</translation>
+    </message>
+    <message>
+        <source>The system definition is your own. A colleague must copy %1 into the folder &quot;systems&quot; of their data folder, and accept it.</source>
+        <translation>Die Systemdefinition ist Ihre eigene. Andere müssen %1 in den Ordner „systems“ ihres Datenordners kopieren und die Definition akzeptieren.</translation>
+    </message>
+    <message>
+        <source>A colleague must enter these secrets when Quorate asks: %1.</source>
+        <translation>Andere müssen diese Geheimnisse eingeben, wenn Quorate danach fragt: %1.</translation>
+    </message>
+    <message>
+        <source>A colleague must accept these settings. Check that they hold no password: %1</source>
+        <translation>Andere müssen diese Einstellungen akzeptieren. Prüfen Sie, dass sie kein Passwort enthalten: %1</translation>
+    </message>
+    <message>
+        <source>The SSH configuration %1 is not exported. A colleague needs one that reaches the same hosts.</source>
+        <translation>Die SSH-Konfiguration %1 wird nicht exportiert. Andere benötigen eine, die dieselben Hosts erreicht.</translation>
+    </message>
+    <message>
+        <source>These settings hold a secret or a local path, so a colleague must enter their values: %1.</source>
+        <translation>Diese Einstellungen enthalten ein Geheimnis oder einen lokalen Pfad, daher müssen andere die Werte selbst eingeben: %1.</translation>
+    </message>
+    <message>
+        <source>The kubeconfig is not exported. A colleague must connect with their own first; this file then sets the name and the namespace of the lease.</source>
+        <translation>Die Kubeconfig wird nicht exportiert. Andere müssen sich zuerst mit ihrer eigenen verbinden; diese Datei legt dann den Namen und den Namespace der Wartungssperre fest.</translation>
+    </message>
+    <message>
+        <source>A colleague must sign in with their own account.</source>
+        <translation>Andere müssen sich mit ihrem eigenen Konto anmelden.</translation>
+    </message>
+    <message>
+        <source>Its former file %1 was deleted.</source>
+        <translation>Seine frühere Datei %1 wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>It describes the same cluster as %1. Delete one of the two.</source>
+        <translation>Sie beschreibt denselben Cluster wie %1. Löschen Sie eine der beiden Dateien.</translation>
+    </message>
+    <message>
+        <source>%1 is not connected here. If it was removed, delete the file.</source>
+        <translation>%1 ist hier nicht verbunden. Falls der Cluster entfernt wurde, löschen Sie die Datei.</translation>
+    </message>
+    <message>
+        <source>%1 exists, and is not an export of this cluster</source>
+        <translation>%1 existiert und ist kein Export dieses Clusters</translation>
+    </message>
+    <message>
+        <source>Move that file away, or choose another folder</source>
+        <translation>Verschieben Sie diese Datei, oder wählen Sie einen anderen Ordner</translation>
+    </message>
+    <message>
+        <source>Written to %1</source>
+        <translation>In %1 geschrieben</translation>
+    </message>
+    <message>
+        <source>%1 is up to date</source>
+        <translation>%1 ist aktuell</translation>
+    </message>
+    <message>
+        <source>%1 already describes it, and was not changed</source>
+        <translation>%1 beschreibt ihn bereits und wurde nicht geändert</translation>
+    </message>
+    <message>
+        <source>Not exported</source>
+        <translation>Nicht exportiert</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clusters could not be exported to %1</source>
+        <comment>%n cluster could not be exported to %1</comment>
+        <translation>
+            <numerusform>%n Cluster konnte nicht nach %1 exportiert werden</numerusform>
+            <numerusform>%n Cluster konnten nicht nach %1 exportiert werden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %n clusters to %1</source>
+        <comment>Exported %n cluster to %1</comment>
+        <translation>
+            <numerusform>%n Cluster nach %1 exportiert</numerusform>
+            <numerusform>%n Cluster nach %1 exportiert</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Connect to a cluster first</source>
+        <translation>Verbinden Sie sich zuerst mit einem Cluster</translation>
+    </message>
+    <message>
+        <source>The folder %1 cannot be created or read</source>
+        <translation>Der Ordner %1 kann nicht erstellt oder gelesen werden</translation>
+    </message>
+    <message>
+        <source>A practice cluster runs only on this computer. A colleague can start their own.</source>
+        <translation>Ein Übungscluster läuft nur auf diesem Computer. Andere können einen eigenen starten.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 describe the same cluster</source>
+        <translation>%1 und %2 beschreiben denselben Cluster</translation>
+    </message>
+    <message>
+        <source>Delete the outdated file. If it is a copy for another cluster, remove its field &quot;id&quot;</source>
+        <translation>Löschen Sie die veraltete Datei. Ist sie eine Kopie für einen anderen Cluster, entfernen Sie ihr Feld „id“</translation>
+    </message>
+    <message>
+        <source>%1 and %2 give two clusters the same name</source>
+        <translation>%1 und %2 geben zwei Clustern denselben Namen</translation>
+    </message>
+    <message>
+        <source>Change the name in one of them</source>
+        <translation>Ändern Sie den Namen in einer der Dateien</translation>
+    </message>
+    <message>
+        <source>The folder %1 has no cluster files</source>
+        <translation>Der Ordner %1 enthält keine Clusterdateien</translation>
+    </message>
+    <message>
+        <source>The folder %1 cannot be read</source>
+        <translation>Der Ordner %1 kann nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>Choose the folder to which the clusters were exported</source>
+        <translation>Wählen Sie den Ordner, in den die Cluster exportiert wurden</translation>
+    </message>
+    <message>
+        <source>This cluster needs a kubeconfig</source>
+        <translation>Dieser Cluster benötigt eine Kubeconfig</translation>
+    </message>
+    <message>
+        <source>Connect with your kubeconfig first, and then use the file again</source>
+        <translation>Verbinden Sie sich zuerst mit Ihrer Kubeconfig, und verwenden Sie die Datei dann erneut</translation>
+    </message>
+    <message>
+        <source>The cluster is read-only</source>
+        <translation>Der Cluster ist schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>connection</source>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>renamed from %1</source>
+        <translation>umbenannt, zuvor %1</translation>
+    </message>
+    <message>
+        <source>The file says %1, but only you can set that. The environment is still: %2</source>
+        <translation>Die Datei nennt %1, aber das können nur Sie festlegen. Die Umgebung ist weiterhin: %2</translation>
+    </message>
+    <message>
+        <source>If the file is right, run: quoratectl --cluster %1 cluster environment %2</source>
+        <translation>Wenn die Datei stimmt, führen Sie aus: quoratectl --cluster %1 cluster environment %2</translation>
+    </message>
+    <message>
+        <source>environment from %1 to %2</source>
+        <translation>Umgebung von „%1“ in „%2“</translation>
+    </message>
+    <message>
+        <source>%1 excluded</source>
+        <translation>%1 ausgeschlossen</translation>
+    </message>
+    <message>
+        <source>The file does not exclude these packages, but they stay excluded until you include them: %1.</source>
+        <translation>Die Datei schließt diese Pakete nicht aus, sie bleiben aber ausgeschlossen, bis Sie den Ausschluss aufheben: %1.</translation>
+    </message>
+    <message>
+        <source>namespace of the lease</source>
+        <translation>Namespace der Wartungssperre</translation>
+    </message>
+    <message>
+        <source>Updated: %1</source>
+        <translation>Aktualisiert: %1</translation>
+    </message>
+    <message>
+        <source>Connected</source>
+        <translation>Verbunden</translation>
+    </message>
+    <message>
+        <source>Already connected</source>
+        <translation>Bereits verbunden</translation>
+    </message>
+    <message numerus="yes">
+        <source>All %n clusters are connected</source>
+        <comment>%n cluster is connected</comment>
+        <translation>
+            <numerusform>%n Cluster ist verbunden</numerusform>
+            <numerusform>Alle %n Cluster sind verbunden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 clusters need attention</source>
+        <comment>%n of %1 clusters needs attention</comment>
+        <translation>
+            <numerusform>Handlungsbedarf bei %n von %1 Clustern</numerusform>
+            <numerusform>Handlungsbedarf bei %n von %1 Clustern</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file has settings that can run commands or weaken a check, so it was not used</source>
+        <translation>Die Datei enthält Einstellungen, die Befehle ausführen oder eine Prüfung abschwächen können, und wurde daher nicht verwendet</translation>
+    </message>
+    <message>
+        <source>Review these settings and accept them</source>
+        <translation>Prüfen und akzeptieren Sie diese Einstellungen</translation>
+    </message>
+    <message>
+        <source>The export left out the values of these settings: %1</source>
+        <translation>Der Export hat die Werte dieser Einstellungen ausgelassen: %1</translation>
+    </message>
+    <message>
+        <source>Give them once: quoratectl connect FILE --setting [HOST:]ID=VALUE</source>
+        <translation>Geben Sie sie einmalig an: quoratectl connect FILE --setting [HOST:]ID=VALUE</translation>
+    </message>
+    <message>
+        <source>%1 names %2 as a member, but that host reports another cluster.</source>
+        <translation>%1 nennt %2 als Mitglied, aber dieser Host meldet einen anderen Cluster.</translation>
+    </message>
+    <message>
+        <source>%1 names %2 as a member, but several hosts have that address. Add the right one yourself.</source>
+        <translation>%1 nennt %2 als Mitglied, aber mehrere Hosts haben diese Adresse. Fügen Sie den richtigen selbst hinzu.</translation>
+    </message>
+    <message>
+        <source>These hosts do not name each other, but all report the cluster %1. Check that they belong together.</source>
+        <translation>Diese Hosts nennen einander nicht, melden aber alle den Cluster %1. Prüfen Sie, ob sie zusammengehören.</translation>
+    </message>
+    <message>
+        <source>These members were not found in the inventory, and were not contacted: %1.</source>
+        <translation>Diese Mitglieder wurden im Inventar nicht gefunden und nicht kontaktiert: %1.</translation>
+    </message>
+    <message>
+        <source>The members also name %1. Add any that is a further host.</source>
+        <translation>Die Mitglieder nennen auch %1. Fügen Sie hinzu, was davon ein weiterer Host ist.</translation>
+    </message>
+    <message>
+        <source>Not asked</source>
+        <translation>Nicht abgefragt</translation>
+    </message>
+    <message>
+        <source>Quorate does not use the inventory&apos;s keys and arguments for ssh. Put them into your SSH configuration</source>
+        <translation>Quorate verwendet die Schlüssel und ssh-Argumente des Inventars nicht. Tragen Sie sie in Ihre SSH-Konfiguration ein</translation>
+    </message>
+    <message>
+        <source>Runs no system that Quorate knows.</source>
+        <translation>Führt kein System aus, das Quorate kennt.</translation>
+    </message>
+    <message>
+        <source>Found no cluster on %1</source>
+        <translation>Kein Cluster auf %1 gefunden</translation>
+    </message>
+    <message numerus="yes">
+        <source>Found %n clusters on %1</source>
+        <comment>Found %n cluster on %1</comment>
+        <translation>
+            <numerusform>%n Cluster auf %1 gefunden</numerusform>
+            <numerusform>%n Cluster auf %1 gefunden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, but %n hosts could not be examined</source>
+        <comment>%1, but %n host could not be examined</comment>
+        <translation>
+            <numerusform>%1, aber %n Host konnte nicht untersucht werden</numerusform>
+            <numerusform>%1, aber %n Hosts konnten nicht untersucht werden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is the same host as %2.</source>
+        <translation>%1 ist derselbe Host wie %2.</translation>
+    </message>
+    <message>
+        <source>The stored plan of run %1 is damaged</source>
+        <translation>Der gespeicherte Plan von Lauf %1 ist beschädigt</translation>
+    </message>
+    <message>
+        <source>Needs attention</source>
+        <translation>Handlungsbedarf</translation>
+    </message>
+    <message>
+        <source>Finish or roll back</source>
+        <translation>Abschließen oder zurücksetzen</translation>
+    </message>
+    <message>
+        <source>This patch takes only security fixes</source>
+        <translation>Dieser Patch umfasst nur Sicherheitsupdates</translation>
+    </message>
+    <message>
+        <source>This patch leaves out these packages: %1</source>
+        <translation>Dieser Patch lässt diese Pakete aus: %1</translation>
+    </message>
+    <message>
+        <source>Create a new plan</source>
+        <translation>Erstellen Sie einen neuen Plan</translation>
+    </message>
+    <message>
+        <source>To end the exclusion, choose Excluded packages on the cluster&apos;s Upgrade tab, or run: quoratectl cluster exclude --remove PATTERN</source>
+        <translation>Um den Ausschluss aufzuheben, wählen Sie „Ausgeschlossene Pakete“ auf der Registerkarte „Upgrade“ des Clusters, oder führen Sie aus: quoratectl cluster exclude --remove PATTERN</translation>
+    </message>
+    <message>
+        <source>The plan would install %1, which %2 excludes</source>
+        <translation>Der Plan würde %1 installieren, was %2 ausschließt</translation>
+    </message>
+    <message>
+        <source>The plan does not know every package that %1 excludes</source>
+        <translation>Der Plan kennt nicht alle Pakete, die %1 ausschließt</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; cannot leave out the packages that %2 excludes</source>
+        <translation>„%1“ kann die Pakete, die %2 ausschließt, nicht auslassen</translation>
+    </message>
+    <message>
+        <source>%1 excludes these packages: %2</source>
+        <translation>%1 schließt diese Pakete aus: %2</translation>
+    </message>
+    <message>
+        <source>%1 also uses %2, and excludes these packages: %3</source>
+        <translation>%1 verwendet ebenfalls %2 und schließt diese Pakete aus: %3</translation>
+    </message>
+    <message>
+        <source>This computer allows too few open files to connect to all hosts</source>
+        <translation>Dieser Computer erlaubt zu wenige offene Dateien, um alle Hosts zu verbinden</translation>
+    </message>
+    <message>
+        <source>Raise the hard limit on open files (ulimit -Hn), and restart Quorate</source>
+        <translation>Erhöhen Sie das harte Limit für offene Dateien (ulimit -Hn), und starten Sie Quorate neu</translation>
+    </message>
+    <message>
+        <source>The compressed journal of run %1 is damaged</source>
+        <translation>Das komprimierte Journal von Lauf %1 ist beschädigt</translation>
+    </message>
+    <message>
+        <source>This computer cannot start quorate-helper: %1</source>
+        <translation>Dieser Computer kann quorate-helper nicht starten: %1</translation>
+    </message>
+    <message>
+        <source>Excluded packages of %1</source>
+        <translation>Ausgeschlossene Pakete von %1</translation>
+    </message>
+    <message>
+        <source>No plan installs these (such as: curl linux-*)</source>
+        <translation>Kein Plan installiert diese Pakete (Beispiel: curl linux-*)</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Excluded packages…</source>
+        <translation>Ausgeschlossene Pakete…</translation>
+    </message>
+    <message>
+        <source>Always exclude on %1</source>
+        <translation>Auf %1 immer ausschließen</translation>
+    </message>
+    <message>
+        <source>No longer exclude on %1</source>
+        <translation>Auf %1 nicht mehr ausschließen</translation>
+    </message>
+    <message>
+        <source>Edit the exclusions of %1…</source>
+        <translation>Ausschlüsse von %1 bearbeiten…</translation>
+    </message>
+    <message>
+        <source>%1 (removed)</source>
+        <translation>%1 (entfernt)</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>Seit %1</translation>
+    </message>
+    <message>
+        <source>Excluded</source>
+        <translation>Ausgeschlossen</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>Verbindung wird hergestellt…</translation>
+    </message>
+    <message>
+        <source>Already connected as %1. Any changes in its file are applied.</source>
+        <translation>Bereits als %1 verbunden. Änderungen in seiner Datei werden übernommen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Asking %n hosts…</source>
+        <comment>Asking %n host…</comment>
+        <translation>
+            <numerusform>%n Host wird abgefragt…</numerusform>
+            <numerusform>%n Hosts werden abgefragt…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Connecting %n clusters…</source>
+        <comment>Connecting %n cluster…</comment>
+        <translation>
+            <numerusform>%n Cluster wird verbunden…</numerusform>
+            <numerusform>%n Cluster werden verbunden…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Connect %n clusters</source>
+        <comment>Connect %n cluster</comment>
+        <translation>
+            <numerusform>%n Cluster verbinden</numerusform>
+            <numerusform>%n Cluster verbinden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The files hold no secrets. A colleague chooses Cluster &gt; Connect, and then this folder.</source>
+        <translation>Die Dateien enthalten keine Geheimnisse. Andere wählen Cluster &gt; Verbinden und dann diesen Ordner.</translation>
+    </message>
+    <message>
+        <source>%1 is left over: %2</source>
+        <translation>%1 ist übrig geblieben: %2</translation>
+    </message>
+    <message>
+        <source>Export clusters to a folder</source>
+        <translation>Cluster in einen Ordner exportieren</translation>
+    </message>
+    <message numerus="yes">
+        <source>Last %n days</source>
+        <comment>Last %n day</comment>
+        <translation>
+            <numerusform>Letzter %n Tag</numerusform>
+            <numerusform>Letzte %n Tage</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n more</source>
+        <comment>There is %n more</comment>
+        <translation>
+            <numerusform>Es gibt %n weiteren</numerusform>
+            <numerusform>Es gibt %n weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 on %2: %3</source>
+        <translation>%1 auf %2: %3</translation>
+    </message>
+    <message>
+        <source>The runs cannot be read.</source>
+        <translation>Die Läufe können nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>No run needs you.</source>
+        <translation>Kein Lauf erfordert Ihr Eingreifen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n runs need you.</source>
+        <comment>%n run needs you.</comment>
+        <translation>
+            <numerusform>%n Lauf erfordert Ihr Eingreifen.</numerusform>
+            <numerusform>%n Läufe erfordern Ihr Eingreifen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n runs are scheduled.</source>
+        <comment>%n run is scheduled.</comment>
+        <translation>
+            <numerusform>%n Lauf ist geplant.</numerusform>
+            <numerusform>%n Läufe sind geplant.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n runs are under way.</source>
+        <comment>%n run is under way.</comment>
+        <translation>
+            <numerusform>%n Lauf ist im Gang.</numerusform>
+            <numerusform>%n Läufe sind im Gang.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n issues</source>
+        <comment>%n issue</comment>
+        <translation>
+            <numerusform>%n Problem</numerusform>
+            <numerusform>%n Probleme</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n wait</source>
+        <comment>%n waits</comment>
+        <translation>
+            <numerusform>%n wartet</numerusform>
+            <numerusform>%n warten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 open</source>
+        <translation>%1 offen</translation>
+    </message>
+    <message>
+        <source>Patch %1…</source>
+        <translation>%1 patchen…</translation>
+    </message>
+    <message>
+        <source>Rehearse on %1…</source>
+        <translation>Probelauf auf %1…</translation>
+    </message>
+    <message>
+        <source>Upgrade %1…</source>
+        <translation>%1 aktualisieren…</translation>
+    </message>
+    <message>
+        <source>Show %1</source>
+        <translation>%1 anzeigen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clusters are not covered</source>
+        <comment>%n cluster is not covered</comment>
+        <translation>
+            <numerusform>%n Cluster ist nicht erfasst</numerusform>
+            <numerusform>%n Cluster sind nicht erfasst</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Refreshing the indexes of %n clusters…</source>
+        <comment>Refreshing the indexes of %n cluster…</comment>
+        <translation>
+            <numerusform>Indizes von %n Cluster werden aktualisiert…</numerusform>
+            <numerusform>Indizes von %n Clustern werden aktualisiert…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The indexes are fresh</source>
+        <translation>Die Indizes sind aktuell</translation>
+    </message>
+    <message>
+        <source>The oldest index is %1 old</source>
+        <translation>Alter des ältesten Index: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n older runs are not shown.</source>
+        <comment>%n older run is not shown.</comment>
+        <translation>
+            <numerusform>%n älterer Lauf wird nicht angezeigt.</numerusform>
+            <numerusform>%n ältere Läufe werden nicht angezeigt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n older runs match your search.</source>
+        <comment>%n older run matches your search.</comment>
+        <translation>
+            <numerusform>%n älterer Lauf passt zu Ihrer Suche.</numerusform>
+            <numerusform>%n ältere Läufe passen zu Ihrer Suche.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No good backup</source>
+        <translation>Keine intakte Sicherung</translation>
+    </message>
+    <message>
+        <source>Backed up</source>
+        <translation>Gesichert</translation>
+    </message>
+    <message>
+        <source>Every cluster has a backup from the last week</source>
+        <translation>Jeder Cluster hat eine Sicherung aus den letzten sieben Tagen</translation>
+    </message>
+    <message>
+        <source>Write the clusters to a folder, without secrets, for colleagues to connect</source>
+        <translation>Die Cluster ohne Geheimnisse in einen Ordner schreiben, damit andere sie verbinden können</translation>
+    </message>
+    <message>
+        <source>Connect to a cluster and save it. Give --system and the hosts, as [KIND=][USER@]HOST[:PORT], or a cluster file, a folder of them, or a practice node&apos;s address</source>
+        <translation>Einen Cluster verbinden und speichern. Geben Sie --system und die Hosts als [KIND=][USER@]HOST[:PORT] an, oder eine Clusterdatei, einen Ordner mit Clusterdateien oder die Adresse eines Übungsknotens</translation>
+    </message>
+    <message>
+        <source>%1 applies to one cluster only</source>
+        <translation>%1 gilt nur für einen einzelnen Cluster</translation>
+    </message>
+    <message>
+        <source>Leave it out, or use --cluster NAME instead of --all and --environment</source>
+        <translation>Lassen Sie es weg, oder verwenden Sie --cluster NAME statt --all und --environment</translation>
+    </message>
+    <message>
+        <source>No cluster has the environment %1</source>
+        <translation>Kein Cluster hat die Umgebung %1</translation>
+    </message>
+    <message>
+        <source>List the clusters with quoratectl clusters</source>
+        <translation>Listen Sie die Cluster mit quoratectl clusters auf</translation>
+    </message>
+    <message>
+        <source>The command was interrupted before this cluster responded</source>
+        <translation>Der Befehl wurde unterbrochen, bevor dieser Cluster geantwortet hat</translation>
+    </message>
+    <message>
+        <source>Waiting for %1</source>
+        <translation>Warten auf %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clusters of %1 need attention</source>
+        <comment>%n cluster of %1 needs attention</comment>
+        <translation>
+            <numerusform>Handlungsbedarf bei %n von %1 Clustern</numerusform>
+            <numerusform>Handlungsbedarf bei %n von %1 Clustern</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No other cluster needs attention</source>
+        <translation>Bei keinem anderen Cluster besteht Handlungsbedarf</translation>
+    </message>
+    <message>
+        <source>Not covered</source>
+        <translation>Nicht erfasst</translation>
+    </message>
+    <message>
+        <source>print a line for each cluster, the worst first</source>
+        <translation>eine Zeile je Cluster ausgeben, den kritischsten zuerst</translation>
+    </message>
+    <message>
+        <source>like --all, but only the clusters of this environment</source>
+        <translation>wie --all, aber nur die Cluster dieser Umgebung</translation>
+    </message>
+    <message>
+        <source>Specify either a host or --inventory, not both</source>
+        <translation>Geben Sie entweder einen Host oder --inventory an, nicht beides</translation>
+    </message>
+    <message>
+        <source>-o needs a folder</source>
+        <translation>-o benötigt einen Ordner</translation>
+    </message>
+    <message>
+        <source>Cannot read the inventory from standard input</source>
+        <translation>Das Inventar kann nicht von der Standardeingabe gelesen werden</translation>
+    </message>
+    <message>
+        <source>Save it to a file, and give that to --inventory</source>
+        <translation>Speichern Sie es in einer Datei, und geben Sie diese mit --inventory an</translation>
+    </message>
+    <message>
+        <source>: %1 on %2</source>
+        <translation>: %1 auf %2</translation>
+    </message>
+    <message>
+        <source>  Already connected</source>
+        <translation>  Bereits verbunden</translation>
+    </message>
+    <message>
+        <source>  The groups give no clear environment, so it counts as production.</source>
+        <translation>  Die Gruppen ergeben keine eindeutige Umgebung, daher gilt er als Produktion.</translation>
+    </message>
+    <message>
+        <source>  Environment: %1</source>
+        <translation>  Umgebung: %1</translation>
+    </message>
+    <message>
+        <source>  Its hosts differ only by port, so connect it from a cluster file.</source>
+        <translation>  Seine Hosts unterscheiden sich nur im Port. Verbinden Sie ihn daher über eine Clusterdatei.</translation>
+    </message>
+    <message>
+        <source>To connect them, check the files and run:</source>
+        <translation>Um sie zu verbinden, prüfen Sie die Dateien, und führen Sie aus:</translation>
+    </message>
+    <message>
+        <source>To connect them all, add -o DIR, and then run: quoratectl connect DIR</source>
+        <translation>Um alle zu verbinden, ergänzen Sie -o DIR, und führen Sie dann aus: quoratectl connect DIR</translation>
+    </message>
+    <message>
+        <source>Asked %1 of %2 hosts…</source>
+        <translation>%1 von %2 Hosts abgefragt…</translation>
+    </message>
+    <message>
+        <source>Review these settings, then try again with --accept-system</source>
+        <translation>Prüfen Sie diese Einstellungen, und versuchen Sie es dann mit --accept-system erneut</translation>
+    </message>
+    <message>
+        <source>Verify the fingerprint, then try again with --accept-certificate SHA256</source>
+        <translation>Prüfen Sie den Fingerabdruck, und versuchen Sie es dann mit --accept-certificate SHA256 erneut</translation>
+    </message>
+    <message>
+        <source>Sign in with: quoratectl connect %1 --user NAME --password-stdin</source>
+        <translation>Melden Sie sich an mit: quoratectl connect %1 --user NAME --password-stdin</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used with a folder</source>
+        <translation>%1 kann nicht mit einem Ordner verwendet werden</translation>
+    </message>
+    <message>
+        <source>Change the cluster&apos;s file, or connect that file alone</source>
+        <translation>Ändern Sie die Datei des Clusters, oder verbinden Sie nur diese Datei</translation>
+    </message>
+    <message>
+        <source>clusters export needs a folder: -o DIR</source>
+        <translation>clusters export benötigt einen Ordner: -o DIR</translation>
+    </message>
+    <message>
+        <source>write a cluster file for each cluster into this folder</source>
+        <translation>für jeden Cluster eine Clusterdatei in diesen Ordner schreiben</translation>
+    </message>
+    <message>
+        <source>discover needs HOST, or --inventory FILE [-o DIR]</source>
+        <translation>discover benötigt HOST oder --inventory FILE [-o DIR]</translation>
+    </message>
+    <message>
+        <source>Find out which systems an SSH host runs and their other members, or find the clusters of an Ansible inventory</source>
+        <translation>Die Systeme eines SSH-Hosts und ihre weiteren Mitglieder ermitteln oder die Cluster eines Ansible-Inventars finden</translation>
+    </message>
+    <message>
+        <source>ask the hosts in this output of ansible-inventory --list; &quot;-&quot; is standard input</source>
+        <translation>die Hosts in dieser Ausgabe von ansible-inventory --list abfragen; „-“ ist die Standardeingabe</translation>
+    </message>
+    <message>
+        <source>No cluster has a problem or a warning</source>
+        <translation>Kein Cluster hat ein Problem oder eine Warnung</translation>
+    </message>
+    <message>
+        <source>List the runs of all clusters, removed ones too</source>
+        <translation>Die Läufe aller Cluster auflisten, auch der entfernten</translation>
+    </message>
+    <message>
+        <source>%1 needs a value</source>
+        <translation>%1 benötigt einen Wert</translation>
+    </message>
+    <message>
+        <source>--from must be earlier than --to</source>
+        <translation>--from muss vor --to liegen</translation>
+    </message>
+    <message>
+        <source>TICKET</source>
+        <translation>TICKET</translation>
+    </message>
+    <message>
+        <source>OPERATOR</source>
+        <translation>PERSON</translation>
+    </message>
+    <message>
+        <source>only the runs with this ticket</source>
+        <translation>nur die Läufe mit diesem Ticket</translation>
+    </message>
+    <message>
+        <source>only the runs that this person started</source>
+        <translation>nur die Läufe, die diese Person gestartet hat</translation>
+    </message>
+    <message>
+        <source>only the clusters of this environment</source>
+        <translation>nur die Cluster dieser Umgebung</translation>
+    </message>
+    <message>
+        <source>only runs started since this local time, such as 2024-03-01 or 2024-03-01T18:00</source>
+        <translation>nur Läufe, die ab dieser Ortszeit gestartet wurden, etwa 2024-03-01 oder 2024-03-01T18:00</translation>
+    </message>
+    <message>
+        <source>only runs started before this local time; a date includes that whole day</source>
+        <translation>nur Läufe, die vor dieser Ortszeit gestartet wurden; ein Datum schließt den ganzen Tag ein</translation>
+    </message>
+    <message>
+        <source>ask no host, and so leave out other operators&apos; runs</source>
+        <translation>keinen Host abfragen und damit die Läufe anderer Personen auslassen</translation>
+    </message>
+    <message>
+        <source>Every cluster is healthy</source>
+        <translation>Alle Cluster laufen fehlerfrei</translation>
+    </message>
+    <message>
+        <source>%1 has no exclusion &quot;%2&quot;</source>
+        <translation>%1 hat keinen Ausschluss „%2“</translation>
+    </message>
+    <message>
+        <source>To list the exclusions, run: quoratectl cluster exclude</source>
+        <translation>Um die Ausschlüsse aufzulisten, führen Sie aus: quoratectl cluster exclude</translation>
+    </message>
+    <message>
+        <source>%1 excludes no packages</source>
+        <translation>%1 schließt keine Pakete aus</translation>
+    </message>
+    <message>
+        <source>The run that has already begun keeps to its plan.</source>
+        <translation>Der bereits begonnene Lauf bleibt bei seinem Plan.</translation>
+    </message>
+    <message>
+        <source>Either add exclusions or remove them</source>
+        <translation>Fügen Sie Ausschlüsse entweder hinzu, oder entfernen Sie sie</translation>
+    </message>
+    <message>
+        <source>To remove several, repeat --remove</source>
+        <translation>Um mehrere zu entfernen, wiederholen Sie --remove</translation>
+    </message>
+    <message>
+        <source>Show or add to the packages that no plan may install on the cluster</source>
+        <translation>Die Pakete anzeigen oder ergänzen, die kein Plan auf dem Cluster installieren darf</translation>
+    </message>
+    <message>
+        <source>end this exclusion (may be repeated)</source>
+        <translation>diesen Ausschluss aufheben (mehrfach möglich)</translation>
+    </message>
+    <message>
+        <source>PENDING FOR</source>
+        <translation>WARTEZEIT</translation>
+    </message>
+    <message>
+        <source>ADVISORY</source>
+        <translation>SICHERHEITSHINWEIS</translation>
+    </message>
+    <message>
+        <source>SEVERITY</source>
+        <translation>SCHWEREGRAD</translation>
+    </message>
+    <message>
+        <source>PACKAGES</source>
+        <translation>PAKETE</translation>
+    </message>
+    <message>
+        <source>CVES</source>
+        <translation>CVES</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>Aktuell</translation>
+    </message>
+    <message>
+        <source>Overdue fixes</source>
+        <translation>Überfällige Updates</translation>
+    </message>
+    <message>
+        <source>Security fixes</source>
+        <translation>Sicherheitsupdates</translation>
+    </message>
+    <message>
+        <source>Updates</source>
+        <translation>Updates</translation>
+    </message>
+    <message>
+        <source>Every cluster is up to date</source>
+        <translation>Alle Cluster sind aktuell</translation>
+    </message>
+    <message>
+        <source>Choose one with --cluster FILE, ID or NAME, or add --all</source>
+        <translation>Wählen Sie einen mit --cluster FILE, ID oder NAME, oder ergänzen Sie --all</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -30821,14 +31921,6 @@ Weitere Hilfe
         <translation>Beschreibung</translation>
     </message>
     <message>
-        <source>Filter activity</source>
-        <translation>Aktivitäten filtern</translation>
-    </message>
-    <message>
-        <source>Only this cluster</source>
-        <translation>Nur dieser Cluster</translation>
-    </message>
-    <message>
         <source>Activity</source>
         <translation>Aktivität</translation>
     </message>
@@ -30843,6 +31935,38 @@ Weitere Hilfe
     <message>
         <source>Select an entry to read it in full.</source>
         <translation>Wählen Sie einen Eintrag aus, um ihn vollständig zu lesen.</translation>
+    </message>
+    <message>
+        <source>Search activity</source>
+        <translation>Aktivität durchsuchen</translation>
+    </message>
+    <message>
+        <source>Show older entries</source>
+        <translation>Ältere Einträge anzeigen</translation>
+    </message>
+    <message>
+        <source>Searching older entries…</source>
+        <translation>Ältere Einträge werden durchsucht…</translation>
+    </message>
+    <message>
+        <source>The newest %1 are shown.</source>
+        <translation>Die neuesten %1 werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>The activity log cannot be read.</source>
+        <translation>Das Aktivitätsprotokoll kann nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>No entry matches your search.</source>
+        <translation>Kein Eintrag passt zu Ihrer Suche.</translation>
+    </message>
+    <message>
+        <source>All activity of this cluster was searched.</source>
+        <translation>Die gesamte Aktivität dieses Clusters wurde durchsucht.</translation>
+    </message>
+    <message>
+        <source>The whole log was searched.</source>
+        <translation>Das gesamte Protokoll wurde durchsucht.</translation>
     </message>
 </context>
 <context>
@@ -31446,6 +32570,29 @@ Weitere Hilfe
     </message>
 </context>
 <context>
+    <name>quorate::ui::ClusterChoice</name>
+    <message>
+        <source>Accept these settings, which can run commands or weaken a check</source>
+        <translation>Diese Einstellungen akzeptieren, die Befehle ausführen oder eine Prüfung abschwächen können</translation>
+    </message>
+    <message>
+        <source>Connect %1</source>
+        <translation>%1 verbinden</translation>
+    </message>
+    <message>
+        <source>Name of %1</source>
+        <translation>Name von %1</translation>
+    </message>
+    <message>
+        <source>Environment of %1</source>
+        <translation>Umgebung von %1</translation>
+    </message>
+    <message>
+        <source>Continue…</source>
+        <translation>Fortfahren…</translation>
+    </message>
+</context>
+<context>
     <name>quorate::ui::ClusterHeader</name>
     <message>
         <source>Tabs</source>
@@ -31483,56 +32630,16 @@ Weitere Hilfe
 <context>
     <name>quorate::ui::ClusterList</name>
     <message>
-        <source>CLUSTERS</source>
-        <translation>CLUSTER</translation>
-    </message>
-    <message>
         <source>Clusters</source>
         <translation>Cluster</translation>
-    </message>
-    <message>
-        <source>Connect…</source>
-        <translation>Verbinden…</translation>
-    </message>
-    <message>
-        <source>All clusters</source>
-        <translation>Alle Cluster</translation>
     </message>
     <message>
         <source>needs attention</source>
         <translation>Handlungsbedarf</translation>
     </message>
     <message>
-        <source>Runs</source>
-        <translation>Läufe</translation>
-    </message>
-    <message>
-        <source>%1 active</source>
-        <translation>%1 aktiv</translation>
-    </message>
-    <message>
-        <source>Pending cleanup</source>
-        <translation>Aufräumaufgaben</translation>
-    </message>
-    <message>
-        <source>%1 open</source>
-        <translation>%1 offen</translation>
-    </message>
-    <message>
-        <source>Activity</source>
-        <translation>Aktivität</translation>
-    </message>
-    <message>
         <source>run active</source>
         <translation>Lauf aktiv</translation>
-    </message>
-    <message>
-        <source>ALL CLUSTERS</source>
-        <translation>ALLE CLUSTER</translation>
-    </message>
-    <message>
-        <source>Pages for all clusters</source>
-        <translation>Seiten für alle Cluster</translation>
     </message>
     <message>
         <source>paused</source>
@@ -31543,12 +32650,55 @@ Weitere Hilfe
         <translation>geplanter Ausfall</translation>
     </message>
     <message>
-        <source>Certificates</source>
-        <translation>Zertifikate</translation>
+        <source>These clusters have no environment. Set it under Cluster &gt; Environment.</source>
+        <translation>Diese Cluster haben keine Umgebung. Legen Sie sie unter Cluster &gt; Umgebung fest.</translation>
     </message>
     <message>
-        <source>Metering</source>
-        <translation>Nutzung</translation>
+        <source>No matches</source>
+        <translation>Keine Treffer</translation>
+    </message>
+    <message>
+        <source>Filter clusters</source>
+        <translation>Cluster filtern</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::ClustersDialog</name>
+    <message>
+        <source>Connect several clusters</source>
+        <translation>Mehrere Cluster verbinden</translation>
+    </message>
+    <message>
+        <source>No clusters to connect</source>
+        <translation>Keine Cluster zum Verbinden</translation>
+    </message>
+    <message>
+        <source>Hosts that were asked</source>
+        <translation>Abgefragte Hosts</translation>
+    </message>
+    <message>
+        <source>Other hosts</source>
+        <translation>Andere Hosts</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Choose the clusters to connect</source>
+        <translation>Wählen Sie die zu verbindenden Cluster</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Give each cluster a name of its own.</source>
+        <translation>Geben Sie jedem Cluster einen eigenen Namen.</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Verbinden</translation>
     </message>
 </context>
 <context>
@@ -32883,6 +34033,14 @@ Weitere Hilfe
         <source>Member</source>
         <translation>Mitglied</translation>
     </message>
+    <message>
+        <source>The checks ended while another page was shown. No changes were made.</source>
+        <translation>Die Prüfungen endeten, während eine andere Seite angezeigt wurde. Es wurde nichts geändert.</translation>
+    </message>
+    <message>
+        <source>Continue…</source>
+        <translation>Fortfahren…</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::MenuBar</name>
@@ -32975,10 +34133,6 @@ Weitere Hilfe
         <translation>&amp;Filtern</translation>
     </message>
     <message>
-        <source>&amp;Runs</source>
-        <translation>&amp;Läufe</translation>
-    </message>
-    <message>
         <source>&amp;Pending cleanup</source>
         <translation>&amp;Aufräumaufgaben</translation>
     </message>
@@ -33057,6 +34211,14 @@ Weitere Hilfe
     <message>
         <source>Plans (*.yaml)</source>
         <translation>Pläne (*.yaml)</translation>
+    </message>
+    <message>
+        <source>E&amp;xport clusters…</source>
+        <translation>Cluster e&amp;xportieren…</translation>
+    </message>
+    <message>
+        <source>F&amp;ind cluster</source>
+        <translation>Cluster &amp;suchen</translation>
     </message>
 </context>
 <context>
@@ -33302,6 +34464,10 @@ Weitere Hilfe
     <message>
         <source>Choose a method</source>
         <translation>Methode wählen</translation>
+    </message>
+    <message>
+        <source>Packages</source>
+        <translation>Pakete</translation>
     </message>
 </context>
 <context>
@@ -33954,6 +35120,18 @@ Weitere Hilfe
         <source>Certificates of all clusters</source>
         <translation>Zertifikate aller Cluster</translation>
     </message>
+    <message>
+        <source>Updates</source>
+        <translation>Updates</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>Läufe</translation>
+    </message>
+    <message>
+        <source>Activity of all clusters</source>
+        <translation>Aktivität aller Cluster</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::PeakChart</name>
@@ -34233,6 +35411,10 @@ Weitere Hilfe
     <message>
         <source>Note</source>
         <translation>Hinweis</translation>
+    </message>
+    <message>
+        <source>Left out</source>
+        <translation>Ausgelassen</translation>
     </message>
 </context>
 <context>
@@ -34663,6 +35845,13 @@ Weitere Hilfe
     </message>
 </context>
 <context>
+    <name>quorate::ui::RemovedRunPane</name>
+    <message>
+        <source>Run of a removed cluster</source>
+        <translation>Lauf eines entfernten Clusters</translation>
+    </message>
+</context>
+<context>
     <name>quorate::ui::RequestDialog</name>
     <message>
         <source>Create certificate signing request</source>
@@ -35019,10 +36208,121 @@ Weitere Hilfe
     </message>
 </context>
 <context>
-    <name>quorate::ui::ScopeLabel</name>
+    <name>quorate::ui::RunTable</name>
     <message>
-        <source>All clusters</source>
-        <translation>Alle Cluster</translation>
+        <source>This run cannot be read.</source>
+        <translation>Dieser Lauf kann nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>A run has a report once it has stopped or ended.</source>
+        <translation>Ein Lauf hat einen Bericht, sobald er angehalten oder beendet ist.</translation>
+    </message>
+    <message>
+        <source>Only %1 can save the report of this run.</source>
+        <translation>Nur %1 kann den Bericht dieses Laufs speichern.</translation>
+    </message>
+    <message>
+        <source>Work</source>
+        <translation>Vorgang</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Ausgang</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>Ticket</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Gestartet</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>Läufe</translation>
+    </message>
+    <message>
+        <source>Show older runs</source>
+        <translation>Ältere Läufe anzeigen</translation>
+    </message>
+    <message>
+        <source>The runs cannot be read.</source>
+        <translation>Die Läufe können nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Nothing was found in this period.</source>
+        <translation>In diesem Zeitraum wurde nichts gefunden.</translation>
+    </message>
+    <message>
+        <source>No run matches your search.</source>
+        <translation>Kein Lauf passt zu Ihrer Suche.</translation>
+    </message>
+    <message>
+        <source>All runs were searched.</source>
+        <translation>Alle Läufe wurden durchsucht.</translation>
+    </message>
+    <message>
+        <source>No runs yet.</source>
+        <translation>Noch keine Läufe.</translation>
+    </message>
+    <message>
+        <source>Every upgrade, patch and restart is listed with its result.</source>
+        <translation>Alle Upgrades, Patches und Neustarts werden mit ihrem Ergebnis aufgeführt.</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::RunsPane</name>
+    <message>
+        <source>Runs</source>
+        <translation>Läufe</translation>
+    </message>
+    <message>
+        <source>Ticket, cluster or person</source>
+        <translation>Ticket, Cluster oder Person</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>All time</source>
+        <translation>Gesamter Zeitraum</translation>
+    </message>
+    <message>
+        <source>Select one run.</source>
+        <translation>Wählen Sie einen einzelnen Lauf aus.</translation>
+    </message>
+    <message>
+        <source>Save report…</source>
+        <translation>Bericht speichern…</translation>
+    </message>
+    <message>
+        <source>Open run</source>
+        <translation>Lauf öffnen</translation>
+    </message>
+    <message>
+        <source>Open cluster</source>
+        <translation>Cluster öffnen</translation>
     </message>
 </context>
 <context>
@@ -35368,6 +36668,45 @@ Weitere Hilfe
     </message>
 </context>
 <context>
+    <name>quorate::ui::Sidebar</name>
+    <message>
+        <source>Pages for all clusters</source>
+        <translation>Seiten für alle Cluster</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>Verbinden…</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Alle Cluster</translation>
+    </message>
+    <message>
+        <source>Updates</source>
+        <translation>Updates</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>Läufe</translation>
+    </message>
+    <message>
+        <source>Certificates</source>
+        <translation>Zertifikate</translation>
+    </message>
+    <message>
+        <source>Metering</source>
+        <translation>Nutzung</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>Aktivität</translation>
+    </message>
+    <message>
+        <source>Pending cleanup</source>
+        <translation>Aufräumaufgaben</translation>
+    </message>
+</context>
+<context>
     <name>quorate::ui::SourcePage</name>
     <message>
         <source>Start with one host</source>
@@ -35429,6 +36768,34 @@ Weitere Hilfe
         <source>Quorate signs in over SSH and finds etcd, Patroni, keepalived, Galera, kubeadm or your own system. Otherwise it offers the host&apos;s running services.</source>
         <translation>Quorate meldet sich über SSH an und findet etcd, Patroni, keepalived, Galera, kubeadm oder Ihr eigenes System. Andernfalls bietet es die laufenden Dienste des Hosts an.</translation>
     </message>
+    <message>
+        <source>Several clusters at once</source>
+        <translation>Mehrere Cluster auf einmal</translation>
+    </message>
+    <message>
+        <source>Folder of cluster files…</source>
+        <translation>Ordner mit Clusterdateien…</translation>
+    </message>
+    <message>
+        <source>Ansible inventory…</source>
+        <translation>Ansible-Inventar…</translation>
+    </message>
+    <message>
+        <source>Save an inventory with ansible-inventory --list. Quorate signs in to all its hosts.</source>
+        <translation>Speichern Sie ein Inventar mit ansible-inventory --list. Quorate meldet sich bei allen Hosts darin an.</translation>
+    </message>
+    <message>
+        <source>Choose a folder of cluster files</source>
+        <translation>Ordner mit Clusterdateien wählen</translation>
+    </message>
+    <message>
+        <source>Choose an Ansible inventory</source>
+        <translation>Ansible-Inventar wählen</translation>
+    </message>
+    <message>
+        <source>JSON (*.json)</source>
+        <translation>JSON (*.json)</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::StagingPage</name>
@@ -35484,30 +36851,6 @@ Weitere Hilfe
 <context>
     <name>quorate::ui::StartPage</name>
     <message>
-        <source>Started</source>
-        <translation>Gestartet</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>Lauf</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>Status</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <translation>Ergebnis</translation>
-    </message>
-    <message>
-        <source>Duration</source>
-        <translation>Dauer</translation>
-    </message>
-    <message>
-        <source>Started by</source>
-        <translation>Gestartet von</translation>
-    </message>
-    <message>
         <source>Versions and packages</source>
         <translation>Versionen und Pakete</translation>
     </message>
@@ -35558,10 +36901,6 @@ Weitere Hilfe
     <message>
         <source>%1 is staged but not verified</source>
         <translation>%1 ist bereitgestellt, aber nicht verifiziert</translation>
-    </message>
-    <message>
-        <source>Damaged</source>
-        <translation>Beschädigt</translation>
     </message>
     <message>
         <source>Needs no package (%1)</source>
@@ -35889,12 +37228,40 @@ SHA-256 %4</translation>
         <translation>Neue Version</translation>
     </message>
     <message>
-        <source>Note</source>
-        <translation>Hinweis</translation>
-    </message>
-    <message>
         <source>Hosts</source>
         <translation>Hosts</translation>
+    </message>
+    <message>
+        <source>Fixes</source>
+        <translation>Behebt</translation>
+    </message>
+    <message>
+        <source>Operating system</source>
+        <translation>Betriebssystem</translation>
+    </message>
+    <message>
+        <source>Pending for</source>
+        <translation>Wartezeit</translation>
+    </message>
+    <message>
+        <source>Advisories</source>
+        <translation>Sicherheitshinweise</translation>
+    </message>
+    <message>
+        <source>Security fixes only</source>
+        <translation>Nur Sicherheitsupdates</translation>
+    </message>
+    <message>
+        <source>This choice, and that of packages, applies to one patch</source>
+        <translation>Diese Auswahl und die der Pakete gelten für einen einzelnen Patch</translation>
+    </message>
+    <message>
+        <source>None of the known updates is a security fix.</source>
+        <translation>Keines der bekannten Updates ist ein Sicherheitsupdate.</translation>
+    </message>
+    <message>
+        <source>No update matches the filter.</source>
+        <translation>Kein Update passt zum Filter.</translation>
     </message>
 </context>
 <context>
@@ -35966,6 +37333,149 @@ SHA-256 %4</translation>
     <message>
         <source>Back</source>
         <translation>Zurück</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::UpdatesPane</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Environment</source>
+        <translation>Umgebung</translation>
+    </message>
+    <message>
+        <source>Security fixes</source>
+        <translation>Sicherheitsupdates</translation>
+    </message>
+    <message>
+        <source>Updates</source>
+        <translation>Updates</translation>
+    </message>
+    <message>
+        <source>Pending for</source>
+        <translation>Wartezeit</translation>
+    </message>
+    <message>
+        <source>Excluded</source>
+        <translation>Ausgeschlossen</translation>
+    </message>
+    <message>
+        <source>Hosts</source>
+        <translation>Hosts</translation>
+    </message>
+    <message>
+        <source>Need a reboot</source>
+        <translation>Neustart nötig</translation>
+    </message>
+    <message>
+        <source>Not known</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>Packages</source>
+        <translation>Pakete</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>New product version</source>
+        <translation>Neue Produktversion</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>Host</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>Checking for updates…</source>
+        <translation>Updates werden gesucht…</translation>
+    </message>
+    <message>
+        <source>Refreshing…</source>
+        <translation>Wird aktualisiert…</translation>
+    </message>
+    <message>
+        <source>Pending updates</source>
+        <translation>Ausstehende Updates</translation>
+    </message>
+    <message>
+        <source>Clusters</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>No cluster matches.</source>
+        <translation>Kein Cluster passt.</translation>
+    </message>
+    <message>
+        <source>New product versions</source>
+        <translation>Neue Produktversionen</translation>
+    </message>
+    <message>
+        <source>No product version matches the filter.</source>
+        <translation>Keine Produktversion passt zum Filter.</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>Ansicht</translation>
+    </message>
+    <message>
+        <source>By package</source>
+        <translation>Nach Paket</translation>
+    </message>
+    <message>
+        <source>By cluster</source>
+        <translation>Nach Cluster</translation>
+    </message>
+    <message>
+        <source>Filter by name or CVE</source>
+        <translation>Nach Name oder CVE filtern</translation>
+    </message>
+    <message>
+        <source>Rehearse on a cluster…</source>
+        <translation>Probelauf auf einem Cluster…</translation>
+    </message>
+    <message>
+        <source>Upgrade a cluster…</source>
+        <translation>Upgrade eines Clusters…</translation>
+    </message>
+    <message>
+        <source>Patch…</source>
+        <translation>Patchen…</translation>
+    </message>
+    <message>
+        <source>Patch %1…</source>
+        <translation>%1 patchen…</translation>
+    </message>
+    <message>
+        <source>Creates the plan for one cluster, with the ticked packages</source>
+        <translation>Erstellt den Plan für einen Cluster mit den angehakten Paketen</translation>
+    </message>
+    <message>
+        <source>Refresh all</source>
+        <translation>Alle neu abfragen</translation>
+    </message>
+    <message>
+        <source>Refreshes the package indexes on every host (F5)</source>
+        <translation>Aktualisiert die Paketindizes auf jedem Host (F5)</translation>
+    </message>
+    <message>
+        <source>Copy as CSV</source>
+        <translation>Als CSV kopieren</translation>
+    </message>
+    <message>
+        <source>Lasting exclusions</source>
+        <translation>Dauerhafte Ausschlüsse</translation>
+    </message>
+    <message>
+        <source>Show each host</source>
+        <translation>Jeden Host anzeigen</translation>
     </message>
 </context>
 <context>
