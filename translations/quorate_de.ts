@@ -31220,10 +31220,6 @@ Weitere Hilfe
         </translation>
     </message>
     <message>
-        <source>The files hold no secrets. A colleague chooses Cluster &gt; Connect, and then this folder.</source>
-        <translation>Die Dateien enthalten keine Geheimnisse. Andere wählen Cluster &gt; Verbinden und dann diesen Ordner.</translation>
-    </message>
-    <message>
         <source>%1 is left over: %2</source>
         <translation>%1 ist übrig geblieben: %2</translation>
     </message>
@@ -31402,14 +31398,6 @@ Weitere Hilfe
     <message>
         <source>Waiting for %1</source>
         <translation>Warten auf %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n clusters of %1 need attention</source>
-        <comment>%n cluster of %1 needs attention</comment>
-        <translation>
-            <numerusform>Handlungsbedarf bei %n von %1 Clustern</numerusform>
-            <numerusform>Handlungsbedarf bei %n von %1 Clustern</numerusform>
-        </translation>
     </message>
     <message>
         <source>No other cluster needs attention</source>
@@ -31642,6 +31630,18 @@ Weitere Hilfe
     <message>
         <source>Choose one with --cluster FILE, ID or NAME, or add --all</source>
         <translation>Wählen Sie einen mit --cluster FILE, ID oder NAME, oder ergänzen Sie --all</translation>
+    </message>
+    <message>
+        <source>Without %1, another cluster on its hosts can update the packages that it excludes: %2.</source>
+        <translation>Ohne %1 kann ein anderer Cluster auf denselben Hosts die dort ausgeschlossenen Pakete aktualisieren: %2.</translation>
+    </message>
+    <message>
+        <source>This affects production, because %1 also uses %2</source>
+        <translation>Das betrifft die Produktion, denn auch %1 nutzt %2</translation>
+    </message>
+    <message>
+        <source>A colleague chooses Cluster &gt; Connect, and then this folder.</source>
+        <translation>Kollegen wählen „Cluster &gt; Verbinden“ und dann diesen Ordner.</translation>
     </message>
 </context>
 <context>

@@ -161,6 +161,7 @@ quorate_library(NAME service
     plan/PlanExclusions.cpp
     plan/PlanNow.cpp
     plan/Preflight.cpp
+    plan/ProductionHosts.cpp
     plan/RepositoryUpgrade.cpp
     plan/SavedPlan.cpp
     plan/UpdateNotices.cpp

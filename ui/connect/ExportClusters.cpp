@@ -12,9 +12,8 @@ Message exportMessage(const service::ClusterExport& done, const QString& folder)
     Message message{
         .tone = done.hasFailed() ? Tone::Bad : Tone::Plain,
         .title = done.verdict(folder).translated(),
-        .text = Text::tr("The files hold no secrets. A colleague chooses Cluster > Connect, and "
-                         "then this folder.")
-                    .translated(),
+        .text =
+            Text::tr("A colleague chooses Cluster > Connect, and then this folder.").translated(),
         .table = {.head = translated({Text::tr("Cluster"), Text::tr("Result")})}};
     for (const service::ExportedCluster& cluster : done.clusters) {
         message.table.rows.push_back(

@@ -3,6 +3,7 @@
 
 #include "core/service/cluster/Environments.h"
 #include "core/service/connection/ConfirmedVoters.h"
+#include "core/service/plan/PlanExclusions.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/connect/ConnectDialog.h"
@@ -101,18 +102,19 @@ void ClusterActions::removeCluster()
         return;
     }
     const ClusterId id = m_current;
+    QStringList consequences{tr("Quorate will delete the saved addresses, trusted certificates and "
+                                "password. The cluster itself is not changed.")};
+    if (service->status()->practice) {
+        consequences.append(tr("Its nodes keep running on this computer unless you "
+                               "first stop them under Cluster > Practice clusters."));
+    }
+    consequences.append(service::lostExclusionsNotice(service->clusterFile()).translated());
     m_context.dialogs.confirm(
         {.title = tr("Remove %1 from Quorate")
                       .arg(clusterName(m_context.clusters, service->status()->identity)),
          .action = tr("Remove cluster"),
          .quorumSentence = {},
-         .consequence = tr("Quorate will delete the saved addresses, trusted certificates and "
-                           "password. The cluster itself is not changed.")
-                        + (service->status()->practice
-                               ? u' '
-                                     + tr("Its nodes keep running on this computer unless you "
-                                          "first stop them under Cluster > Practice clusters.")
-                               : QString()),
+         .consequence = consequences.join(u' ').trimmed(),
          .destructive = true},
         [this, id](bool yes) {
             if (!yes) {

@@ -72,7 +72,8 @@ MenuBar::MenuBar(const UiContext& context, MainWindow& window, PaneStack& panes,
                              "renameAction", "readOnlyAction", "leaseAction"}) {
         m_clusterActions.append(findChild<QAction*>(QLatin1String(name)));
     }
-    for (const char* name : {"exportClustersAction", "homeAction", "findClusterAction", "cleanupAction"}) {
+    for (const char* name :
+         {"exportClustersAction", "homeAction", "findClusterAction", "cleanupAction"}) {
         m_anyClusterActions.append(findChild<QAction*>(QLatin1String(name)));
     }
     makeHelpMenu();

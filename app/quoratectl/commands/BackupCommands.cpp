@@ -8,6 +8,7 @@
 #include "core/domain/ReportedBackup.h"
 #include "core/product/BackupRecord.h"
 #include "core/service/change/BackupChanges.h"
+#include "core/service/cluster/StatusWords.h"
 #include "core/service/recovery/BackupFiles.h"
 
 #include <QJsonArray>
@@ -113,8 +114,13 @@ Async<ClusterLine> backupsLine(Session& session, service::ClusterService& cluste
                         return;
                     }
                     const auto state = service::backupState(*backups, *status, folder, now);
-                    out.resolve(lineOfBackups(state.severity, state.text,
-                                              backupListJson(folder, *backups, state)));
+                    ClusterLine line = lineOfBackups(state.severity, state.text,
+                                                     backupListJson(folder, *backups, state));
+                    if (!service::silenceText(*status).isEmpty()) {
+                        line.concern = std::min(line.concern, Concern::Unknown);
+                        line.exitCode = kCouldNotTell;
+                    }
+                    out.resolve(line);
                 });
         return out.future();
     });

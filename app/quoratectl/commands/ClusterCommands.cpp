@@ -5,6 +5,7 @@
 #include "app/quoratectl/commands/VoterCommands.h"
 #include "app/quoratectl/commands/estate/AllClusters.h"
 #include "app/quoratectl/commands/estate/ShareCommands.h"
+#include "core/service/plan/PlanExclusions.h"
 
 #include <QJsonArray>
 
@@ -61,6 +62,9 @@ void removeCluster(Session& session)
     } else if (auto removed = session.services().clusters().remove((*named)->id); !removed) {
         session.endWith(removed.error());
     } else {
+        if (const Text notice = service::lostExclusionsNotice((*named)->file); !notice.isEmpty()) {
+            printError(notice);
+        }
         session.end(kDone);
     }
 }

@@ -6,6 +6,8 @@
 #include "app/quoratectl/commands/meter/MeterOptions.h"
 #include "app/quoratectl/commands/team/OtherRunCommands.h"
 
+#include <QDateTime>
+
 namespace quorate::ctl {
 namespace {
 
@@ -49,6 +51,13 @@ bool fitsRunQuery(const run::RunQuery& query, const run::RunSummary& run, const 
                || (run.startedAt >= query.from && (!query.until || run.startedAt < query.until)));
 }
 
+/// With the offset, since --from and --to are local times.
+QString localIso(TimePoint time)
+{
+    const auto local = QDateTime::fromMSecsSinceEpoch(time.time_since_epoch().count());
+    return local.toOffsetFromUtc(local.offsetFromUtc()).toString(Qt::ISODate);
+}
+
 /// Builds only the form that is printed, since there may be thousands of runs.
 class RunListing {
 public:
@@ -78,13 +87,15 @@ public:
         m_isJson ? addJson(summaryOf(other, run.cluster), run, other.record.ticket, false)
                  : addRow(run, other.record.ticket, other.stateText(), other.headline());
     }
-    void print() const
+    void print(const QStringList& silent) const
     {
-        m_isJson ? printJson({{QStringLiteral("runs"), m_list}})
-                 : printTable({Text::tr("RUN"), Text::tr("CLUSTER"), Text::tr("STATE"),
-                               Text::tr("STEP"), Text::tr("STARTED"), Text::tr("TICKET"),
-                               Text::tr("OPERATOR"), Text::tr("TITLE")},
-                              m_rows);
+        m_isJson
+            ? printJson({{QStringLiteral("runs"), m_list},
+                         {QStringLiteral("silentClusters"), QJsonArray::fromStringList(silent)}})
+            : printTable({Text::tr("RUN"), Text::tr("CLUSTER"), Text::tr("STATE"), Text::tr("STEP"),
+                          Text::tr("STARTED"), Text::tr("TICKET"), Text::tr("OPERATOR"),
+                          Text::tr("TITLE")},
+                         m_rows);
     }
 
 private:
@@ -103,7 +114,7 @@ private:
         m_rows.push_back(
             {run.id.value, run.cluster.name, state,
              run.isDamaged ? none : QStringLiteral("%1/%2").arg(run.stepNumber).arg(run.stepCount),
-             run.startedAt && !run.scheduledFor ? toIso(*run.startedAt) : none,
+             run.startedAt && !run.scheduledFor ? localIso(*run.startedAt) : none,
              ticket.isEmpty() ? none : ticket, run.startedBy, title});
     }
 
@@ -131,7 +142,7 @@ void printRunList(Session& session, const run::RunQuery& query, const std::vecto
             listing.addOther(*other.run, view);
         }
     }
-    listing.print();
+    listing.print(session.arguments().has("--local") ? QStringList() : silentClusters(session));
     session.end(kDone);
 }
 

@@ -5,6 +5,7 @@
 #include "core/product/UpdateBoard.h"
 #include "core/product/VersionOffers.h"
 #include "core/service/cluster/Environments.h"
+#include "core/service/cluster/StatusWords.h"
 #include "core/service/plan/HostReadings.h"
 
 #include <algorithm>
@@ -115,7 +116,9 @@ void UpdateWatch::follow(const ClusterId& cluster)
     const StatusPtr status = service->status();
     const QStringList settings =
         QStringList{status->identity.name, toString(status->identity.environment)}
-        + service->clusterFile().excludedPackages;
+        + service->clusterFile().excludedPackages
+        + nodeNamesIf(*status->snapshot,
+                      [](const NodeRecord& node) { return node.error.has_value(); });
     if (std::exchange(m_known[cluster].settings, settings) != settings) {
         announceChange();
     }
@@ -258,8 +261,11 @@ product::EstateCluster UpdateWatch::inEstate(ClusterService& cluster) const
                                .notCovered = whyNotCovered(identity.id),
                                .hosts = of(identity.id),
                                .machines = hostKeys(*status->snapshot)};
-    for (const HostUpdates& host : one.hosts) {
+    for (HostUpdates& host : one.hosts) {
         const NodeRecord* node = status->snapshot->node(host.node);
+        if (node != nullptr && node->error && host.problem.isEmpty()) {
+            host.problem = node->error->message; // its list is from before that
+        }
         if (node == nullptr || !node->last) {
             continue;
         }

@@ -52,7 +52,7 @@ private:
         UpdateSurvey survey{};
         Text failure{};                             ///< why `survey` is empty
         std::vector<product::MissingFix> missing{}; ///< outlasts a failure
-        QStringList settings{};                     ///< those that `estate` shows
+        QStringList settings{};                     ///< and silent hosts, which `estate` shows
         TimePoint askedAt{};
         std::optional<TimePoint> partlySince{}; ///< only some of its hosts answer
         QString hostStates{};                   ///< when they were asked

@@ -25,6 +25,18 @@ Text needOfUnfinished(const RunBook::Entry& entry)
                                                       : Text::tr("Needs attention");
 }
 
+/// Colleagues and the activity log say "ann@desk", where the runs of "desk" itself say "ann".
+run::RunQuery withoutOwnHost(run::RunQuery query, const Context& context)
+{
+    const QString host = u'@' + context.hostName;
+    for (QString* name : {&query.person, &query.text}) {
+        if (name->size() > host.size() && name->endsWith(host, Qt::CaseInsensitive)) {
+            name->chop(host.size());
+        }
+    }
+    return query;
+}
+
 } // namespace
 
 std::vector<ClusterId> RunSearch::clustersCalled(const QString& part) const
@@ -135,8 +147,9 @@ Result<RunList> RunSearch::find(const run::RunQuery& query) const
 {
     store::RunIndex index = m_context.store.journal().index();
     const std::vector<ClusterId> called = clustersCalled(query.text);
-    const auto rows = index.find(query, called);
-    const auto total = index.count(query, called);
+    const run::RunQuery own = withoutOwnHost(query, m_context);
+    const auto rows = index.find(own, called);
+    const auto total = index.count(own, called);
     if (!rows || !total) {
         return fail(rows ? total.error() : rows.error());
     }
@@ -152,7 +165,8 @@ Result<RunList> RunSearch::find(const run::RunQuery& query) const
 
 Result<std::vector<RunId>> RunSearch::idsOf(const run::RunQuery& query) const
 {
-    return m_context.store.journal().index().ids(query, clustersCalled(query.text));
+    return m_context.store.journal().index().ids(withoutOwnHost(query, m_context),
+                                                 clustersCalled(query.text));
 }
 
 std::vector<ListedRun> RunSearch::waiting() const

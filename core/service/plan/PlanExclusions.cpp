@@ -179,6 +179,16 @@ PlanWarnings exclusionNotices(const Exclusions& exclusions, const Plan& plan)
     return {{procedure::kPackagesExcluded, Severity::Info, Text::sentences(sentences)}};
 }
 
+Text lostExclusionsNotice(const ClusterFile& file)
+{
+    if (file.excludedPackages.isEmpty()) {
+        return {};
+    }
+    return Text::tr("Without %1, another cluster on its hosts can update the packages that it "
+                    "excludes: %2.")
+        .arg(file.name, file.excludedPackages.join(QStringLiteral(", ")));
+}
+
 Result<void> checkExclusions(const Exclusions& exclusions, const Plan& plan,
                              const HostProfiles& hosts)
 {

@@ -29,4 +29,7 @@ using Exclusions = std::vector<Exclusion>;
 [[nodiscard]] Result<void> checkExclusions(const Exclusions& exclusions,
                                            const procedure::Plan& plan, const HostProfiles& hosts);
 
+/// What removing the cluster from Quorate means for its exclusions; empty if it has none.
+[[nodiscard]] Text lostExclusionsNotice(const ClusterFile& file);
+
 } // namespace quorate::service

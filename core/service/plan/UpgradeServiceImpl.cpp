@@ -13,6 +13,7 @@
 #include "core/service/plan/PlanExclusions.h"
 #include "core/service/plan/PlanNow.h"
 #include "core/service/plan/Preflight.h"
+#include "core/service/plan/ProductionHosts.h"
 #include "core/service/plan/RepositoryUpgrade.h"
 #include "core/service/plan/VendorPackages.h"
 #include "core/service/shared/Sharers.h"
@@ -87,6 +88,9 @@ Async<procedure::Plan> planResolved(Context& context, const ProcedureLibrary& li
                 return ready<procedure::Plan>(fail(allowed.error()));
             }
             std::ranges::copy(notices, std::back_inserter(whole.warnings));
+            if (const auto notice = productionHostsNotice(context, cluster, whole)) {
+                whole.warnings.push_back(*notice);
+            }
             return withHostNotices(context, cluster, whole);
         });
 }

@@ -2,6 +2,7 @@
 #include "core/service/work/Consents.h"
 
 #include "core/service/cluster/Environments.h"
+#include "core/service/plan/ProductionHosts.h"
 
 #include <algorithm>
 
@@ -93,8 +94,11 @@ Circumstances circumstancesOf(Channel channel, const procedure::Plan& plan,
                               const ClusterStatus& status, const RunService& runs)
 {
     const RunViewPtr upgrade = runs.view(plan.rollsBack);
+    const bool reachesProduction =
+        std::ranges::contains(plan.warnings, kProductionHosts, &procedure::PlanWarning::id);
     return {.channel = channel,
-            .environment = status.identity.environment,
+            .environment =
+                reachesProduction ? Environment::Production : status.identity.environment,
             .isDown = status.assessment.service.state == quorum::ServiceLevel::NotServing,
             .acceptedForUpgrade =
                 upgrade ? withImplied(upgrade->acceptedWarnings) : std::vector<QString>()};

@@ -126,7 +126,7 @@ TEST_F(CtlAllClusters, AnEnvironmentNarrowsItAndNeverMatchesNothingSilently)
     const auto text = test::runProgram(Ctl::program(), wordsOf("status --environment test"));
     EXPECT_EQ(text.exitCode, 2);
     EXPECT_THAT(text.output.toStdString(),
-                testing::MatchesRegex("1 cluster of 1 needs attention.\nCLUSTER [^\n]*\n"
+                testing::MatchesRegex("1 of 1 clusters needs attention.\nCLUSTER [^\n]*\n"
                                       "trial +Test [^\n]*\n"));
     for (const char* mistake : {"--environment staging", "--environment prod", "--cluster trial",
                                 "--secret pin=~/config", "--watch"}) {
@@ -185,7 +185,26 @@ TEST_F(CtlAllClusters, AHeldUpdateOfAReadOnlyClusterIsNotUpToDate)
     call("cluster read-only on");
     const Said said = call("updates --all --refresh");
     EXPECT_EQ(said.exitCode, 0);
-    EXPECT_EQ(said.last().value(u"sentence"), u"1 cluster of 1 needs attention."_s);
+    EXPECT_EQ(said.last().value(u"sentence"), u"1 of 1 clusters needs attention."_s);
+}
+
+TEST_F(CtlAllClusters, ATestPlanThatRebootsAHostOfProductionSaysSo)
+{
+    connectPatched();
+    hosts.write("a/facts", "installed=tool 1\nready=tool 1 2\n");
+    hosts.write("d/facts", "");
+    call("connect --system demo --name live d");
+    const auto plan = [this](const QByteArray& procedure) {
+        const Said said = call("plan --cluster db --procedure " + procedure);
+        EXPECT_EQ(said.exitCode, 0) << said.errors.toStdString();
+        return said.output;
+    };
+    const char* notice = "This affects production, because live also uses a";
+    call("cluster environment test --cluster db");
+    EXPECT_TRUE(plan("demo-patch-os").contains(notice));
+    EXPECT_FALSE(plan("demo-live").contains(notice));
+    call("cluster environment staging --cluster live");
+    EXPECT_FALSE(plan("demo-patch-os").contains(notice));
 }
 
 TEST_F(CtlAllClusters, ACommandAboutOneClusterOrRunSignsInToNoOther)

@@ -146,5 +146,11 @@ TEST_F(CtlExclusions, ThoseOfAClusterOnTheSameHostHoldToo)
     EXPECT_THAT(plan, Not(HasSubstr(R"("package":"agent")")));
 }
 
+TEST_F(CtlExclusions, RemovingAClusterSaysWhichOfThemEnd)
+{
+    call("cluster exclude agent");
+    EXPECT_THAT(said("clusters remove db").errors.toStdString(), HasSubstr("agent"));
+}
+
 } // namespace
 } // namespace quorate::ctltest

@@ -78,6 +78,9 @@ TEST_F(CtlRunList, FiltersTheRunsOfAllClustersAndKeepsThoseOfARemovedOne)
     const QString person = listed(u"--local"_s, u"startedBy"_s).value(0).section(u'@', 0, 0);
     EXPECT_EQ(listed(u"--local --operator %1 --from %2 --to %3"_s.arg(person, yesterday, today)),
               (QStringList{m_lab, m_shop}));
+    EXPECT_EQ(listed(u"--local --operator %1@%2"_s.arg(person, QSysInfo::machineHostName())),
+              (QStringList{m_lab, m_shop}));
+    EXPECT_EQ(listed(u"--local --operator %1@elsewhere"_s.arg(person)), QStringList());
     EXPECT_EQ(listed(u"--local --to 2020-01-01"_s), QStringList());
     said(u"run list --from someday"_s, 2);
 
@@ -102,6 +105,8 @@ TEST_F(CtlRunList, ACommandSignsInOnlyWhereItMust)
     said(u"run list --environment production"_s);
     EXPECT_GT(m_hosts.logins("a"), before.first);
     EXPECT_EQ(m_hosts.logins("b"), before.second);
+    m_hosts.write("b/refusal", "Connection refused");
+    EXPECT_TRUE(said(u"run list --json"_s).contains(R"("silentClusters":["lab"])"));
 }
 
 } // namespace

@@ -121,7 +121,7 @@ TEST_F(Estate, TheContextMenuActsOnTheClusterThatWasClicked)
     openUnpainted(named(u"a"_s), {named(u"b"_s)});
     auto* menu = find<QMenu>("clusterMenu");
     const QPoint second = list().visualItemRect(list().item(2)).center();
-    QTest::mousePress(list().viewport(), Qt::RightButton, {}, second);
+    QTest::mouseClick(list().viewport(), Qt::RightButton, {}, second);
     QContextMenuEvent event(QContextMenuEvent::Mouse, second, list().mapToGlobal(second));
     QApplication::sendEvent(list().viewport(), &event);
     ASSERT_TRUE(menu->isVisible());

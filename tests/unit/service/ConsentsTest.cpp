@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/unit/service/WorkFixture.h"
 
+#include "core/service/plan/ProductionHosts.h"
+#include "tests/fixtures/FixtureServices.h"
+
 namespace quorate::service {
 namespace {
 
@@ -78,6 +81,19 @@ TEST_F(StartConsents, TheNameIsNeededWhereAClusterCountsAsProduction)
         EXPECT_EQ(isNamed(Channel::Window, shipped("restart").work), isProduction);
         EXPECT_FALSE(isNamed(Channel::Script, shipped("major-upgrade").work));
     }
+}
+
+TEST_F(StartConsents, APlanThatReachesHostsOfProductionCountsAsProduction)
+{
+    ClusterStatus status;
+    status.identity.environment = Environment::Test;
+    procedure::Plan plan;
+    const fixtures::FixtureRunService none;
+    EXPECT_EQ(circumstancesOf(Channel::Window, plan, status, none).environment, Environment::Test);
+    plan.warnings.push_back({kProductionHosts, Severity::Info, u"It is shared"_s});
+    EXPECT_EQ(circumstancesOf(Channel::Window, plan, status, none).environment,
+              Environment::Production);
+    EXPECT_EQ(admissionOf(plan).risks, TextList{u"It is shared"_s});
 }
 
 TEST_F(StartConsents, TheStartRefusesUntilEachIsGiven)

@@ -35,6 +35,9 @@ protected:
     void SetUp() override
     {
         ASSERT_NO_FATAL_FAILURE(test::unpackRelease("0af48196-alerts", hosts.path(".")));
+        // Hosts of one name would be one machine, whose updates are listed once.
+        hosts.write("remote/uname", "#!/bin/sh\necho \"${HOST##*/}\"\n");
+        QFile::setPermissions(hosts.path("remote/uname"), QFile::ReadOwner | QFile::ExeOwner);
         server.onRequest([](const test::FakeRequest&, QSslSocket* socket) {
             test::FakeServer::answer(socket, 202, {});
         });

@@ -130,6 +130,22 @@ TEST_F(WatchedUpdates, AClusterWithoutItsDefinitionIsUnknownAndNoAppliance)
     EXPECT_TRUE(watch.whyNotCovered(live).english().contains(u"is a practice cluster"));
 }
 
+TEST_F(WatchedUpdates, AHostThatFallsSilentIsUnknownAtOnce)
+{
+    watch.note(live, upgrades.survey);
+    watch.note(trial, upgrades.survey);
+    poll(0);
+    ASSERT_TRUE(comesToRest(live));
+    const auto before = watch.estate()->unknownHosts.size();
+    ClusterStatus status = *clusters.at(0).status();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    snapshot->nodes.front().error = cancelledError();
+    status.snapshot = snapshot;
+    clusters.at(0).setStatus(status);
+    poll(0, ConnectionState::Partly);
+    EXPECT_EQ(watch.estate()->unknownHosts.size(), before + 1);
+}
+
 TEST(SharedListsOfUpdates, NoRequestGetsAListThatIsOlderOrLacksItsRefresh)
 {
     HostReadings readings;

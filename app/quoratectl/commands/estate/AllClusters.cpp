@@ -139,8 +139,8 @@ private:
         const auto left = countOf(Concern::NotCovered, Concern::NotCovered);
         TextList parts;
         if (needy > 0) {
-            parts.append(Text::tr("%n clusters of %1 need attention",
-                                  "%n cluster of %1 needs attention", needy)
+            parts.append(Text::tr("%n of %1 clusters need attention",
+                                  "%n of %1 clusters needs attention", needy)
                              .arg(m_asked.size()));
         }
         if (left > 0) {

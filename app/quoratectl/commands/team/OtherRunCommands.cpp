@@ -30,6 +30,11 @@ std::vector<service::ClusterService*> clustersWithRecords(Session& session)
     return found;
 }
 
+bool keepsRecords(service::ClusterService* cluster)
+{
+    return cluster->platform().offered<platform::RunRecords>().has_value();
+}
+
 void printNextCommands(const service::OtherRun& other)
 {
     if (other.state == OtherState::Ended) {
@@ -160,16 +165,24 @@ Handler onChosenRun(void (*own)(Session&), void (*other)(Session&, const FoundRu
 
 } // namespace
 
+QStringList silentClusters(Session& session)
+{
+    QStringList names;
+    for (service::ClusterService* cluster : clustersWithRecords(session)) {
+        if (cluster->status()->nodesReachable == 0 && keepsRecords(cluster)) {
+            names.append(cluster->status()->identity.name);
+        }
+    }
+    return names;
+}
+
 void withOtherRuns(Session& session, const std::function<void(const std::vector<FoundRun>&)>& use)
 {
     const std::vector<service::ClusterService*> clusters = clustersWithRecords(session);
-    const auto keepsRecords = [](service::ClusterService* cluster) {
-        return cluster->platform().offered<platform::RunRecords>().has_value();
-    };
     const Resolver<bool> asked;
     const auto left = std::make_shared<std::size_t>(clusters.size());
     for (service::ClusterService* cluster : clusters) {
-        const auto refresh = [cluster, keepsRecords](bool) {
+        const auto refresh = [cluster](bool) {
             return keepsRecords(cluster) ? cluster->refresh() : ready<service::StatusPtr>(nullptr);
         };
         deliver(andThen(cluster->platform().prepare({}), refresh), &session,
@@ -181,15 +194,14 @@ void withOtherRuns(Session& session, const std::function<void(const std::vector<
     }
     QTimer::singleShot(clusters.empty() ? Millis(0) : kOtherRunsWait, &session,
                        [asked] { asked.resolve(false); });
-    deliver(asked.future(), &session, [clusters, keepsRecords, use](const Result<bool>&) {
+    deliver(asked.future(), &session, [&session, clusters, use](const Result<bool>&) {
+        for (const QString& name : silentClusters(session)) {
+            printError(Text::tr("%1 does not respond, so other operators' runs on it are not known")
+                           .arg(name));
+        }
         std::vector<FoundRun> found;
         for (service::ClusterService* cluster : clusters) {
             const service::StatusPtr status = cluster->status();
-            if (status->nodesReachable == 0 && keepsRecords(cluster)) {
-                printError(
-                    Text::tr("%1 does not respond, so other operators' runs on it are not known")
-                        .arg(status->identity.name));
-            }
             for (const service::OtherRunPtr& other : status->otherRuns) {
                 found.push_back({cluster, other});
             }

@@ -14,6 +14,8 @@ struct FoundRun {
 
 /// Asks the hosts of the named cluster, or of all. Warns of clusters that do not respond in time.
 void withOtherRuns(Session& session, const std::function<void(const std::vector<FoundRun>&)>& use);
+/// After that, the names of the clusters that it has warned of.
+[[nodiscard]] QStringList silentClusters(Session& session);
 /// Calls `other` if the command line means a colleague's run, and otherwise `own`. No host is asked
 /// if it names a run of our own, or names none while one of ours is unfinished.
 void withChosenRun(Session& session, const std::function<void()>& own,
