@@ -29,6 +29,19 @@ QString hostStatesOf(const ClusterStatus& status)
     return states;
 }
 
+/// A host that cannot be asked is unknown, but still lacks at least what it lacked.
+UpdateSurvey withEarlierLists(UpdateSurvey hosts, const UpdateSurvey& earlier)
+{
+    for (HostUpdates& host : hosts) {
+        const auto before = std::ranges::find(earlier, host.node, &HostUpdates::node);
+        if (!host.problem.isEmpty() && host.installed.isEmpty() && before != earlier.end()) {
+            host.updates = before->updates;
+            host.pendingSince = before->pendingSince;
+        }
+    }
+    return hosts;
+}
+
 /// Lets all hosts share the names and versions of their packages, and alike hosts the whole list.
 void shareInstalled(UpdateSurvey& hosts, QSet<QString>& words)
 {
@@ -83,7 +96,7 @@ void UpdateWatch::note(const ClusterId& cluster, const UpdateSurvey& survey)
 void UpdateWatch::take(const ClusterId& cluster, const Result<UpdateSurvey>& survey)
 {
     Known& known = m_known[cluster];
-    known.survey = survey.value_or(UpdateSurvey());
+    known.survey = withEarlierLists(survey.value_or(UpdateSurvey()), known.survey);
     known.failure = survey ? Text() : survey.error().message;
     if (survey) {
         known.missing = product::missingFixes(known.survey);

@@ -5,7 +5,6 @@
 #include "core/domain/ClusterSize.h"
 #include "core/run/Machine.h"
 #include "core/service/cluster/CheckVerdict.h"
-#include "core/service/plan/ProductionHosts.h"
 
 #include <QRegularExpression>
 
@@ -102,12 +101,10 @@ Admission admissionOf(const procedure::Plan& plan,
     for (const procedure::PlanWarning& warning : plan.warnings) {
         if (warning.severity != Severity::Info) {
             out.consents.push_back({Consent::Kind::Warning, warning.id, warning.text});
-        } else if (warning.id == kProductionHosts) {
-            out.risks.append(warning.text);
         }
     }
     addTarget(plan, out);
-    out.risks += out.notices;
+    out.risks = out.notices;
     std::vector<procedure::CheckResult> news = checks;
     std::erase_if(news, [&plan](const procedure::CheckResult& result) { // see withHostNotices
         return std::ranges::count(plan.warnings, procedure::PlanWarning{result.id, Severity::Info,

@@ -93,7 +93,6 @@ TEST_F(StartConsents, APlanThatReachesHostsOfProductionCountsAsProduction)
     plan.warnings.push_back({kProductionHosts, Severity::Info, u"It is shared"_s});
     EXPECT_EQ(circumstancesOf(Channel::Window, plan, status, none).environment,
               Environment::Production);
-    EXPECT_EQ(admissionOf(plan).risks, TextList{u"It is shared"_s});
 }
 
 TEST_F(StartConsents, TheStartRefusesUntilEachIsGiven)

@@ -146,6 +146,20 @@ TEST_F(WatchedUpdates, AHostThatFallsSilentIsUnknownAtOnce)
     EXPECT_EQ(watch.estate()->unknownHosts.size(), before + 1);
 }
 
+TEST_F(WatchedUpdates, AFailedReadingKeepsTheFixesThatWereKnown)
+{
+    watch.note(live, upgrades.survey);
+    const qsizetype fixes = watch.estate()->securityFixes;
+    ASSERT_GT(fixes, 0);
+    UpdateSurvey failed;
+    for (const HostUpdates& host : upgrades.survey) {
+        failed.push_back({.node = host.node, .problem = u"No route"_s});
+    }
+    watch.note(live, failed);
+    EXPECT_EQ(watch.estate()->securityFixes, fixes);
+    EXPECT_FALSE(watch.knows(live));
+}
+
 TEST(SharedListsOfUpdates, NoRequestGetsAListThatIsOlderOrLacksItsRefresh)
 {
     HostReadings readings;
