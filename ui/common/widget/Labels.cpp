@@ -3,6 +3,7 @@
 
 #include "ui/common/Format.h"
 
+#include <QEvent>
 #include <QPainter>
 #include <QPainterPath>
 
