@@ -76,9 +76,11 @@ bool mayUseMachine(const Context& context, const store::ClusterProfile& other,
 std::vector<ClusterService*> possibleSharers(const Context& context, ClusterService& cluster)
 {
     std::vector<ClusterService*> found;
+    if (context.clusters == nullptr) {
+        return found;
+    }
     const StatusPtr status = cluster.status();
-    const std::vector<ClusterId> all =
-        context.clusters == nullptr ? std::vector<ClusterId>() : context.clusters->clusters();
+    const std::vector<ClusterId> all = context.clusters->clusters();
     QStringList machines;
     for (const NodeRecord& node : status->snapshot->nodes) {
         machines.append(all.size() > 1 ? storedMachine(context, status->identity.id, node.id)

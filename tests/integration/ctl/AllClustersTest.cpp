@@ -5,6 +5,7 @@
 #include "tests/integration/ctl/Ctl.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 
 #include <random>
 

@@ -56,7 +56,7 @@ protected:
         QStringList values;
         const QJsonArray runs =
             QJsonDocument::fromJson(said(u"run list --json "_s + options))[u"runs"].toArray();
-        for (const QJsonValue& each : runs) {
+        for (const QJsonValue each : runs) {
             values.append(each[field].toString());
         }
         return values;
