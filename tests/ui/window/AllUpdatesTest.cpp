@@ -71,7 +71,10 @@ protected:
     {
         menu = menu != nullptr ? menu : qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QStringList titles;
-        for (QAction* item : menu != nullptr ? menu->actions() : QList<QAction*>()) {
+        if (menu == nullptr) {
+            return titles;
+        }
+        for (QAction* item : menu->actions()) {
             titles.append(item->text());
             if (item->text() == title) {
                 menu->hide();
