@@ -4,6 +4,7 @@
 #include "core/store/Sql.h"
 
 #include <QDataStream>
+#include <QIODevice>
 #include <QSqlError>
 
 namespace quorate::store {
