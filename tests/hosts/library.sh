@@ -11,8 +11,8 @@ start_host() { # packages…
   [[ $profile != newest ]] || on 1 "$(printf 'rm /usr/bin/%s; dpkg-divert --quiet --local --rename --remove /usr/bin/%s\n' sleep{,} echo{,} false{,} id{,})"
   lab put 1 /opt/library "$source_dir"/resources/standard/*.sh
   lab put 1 /opt/node "$source_dir"/resources/node/*.sh
-  for name in keepalived kubeadm patroni; do lab put 1 "/opt/systems/$name" "$source_dir/resources/systems/$name"/{functions.sh,system.yaml}; done
-  for name in keepalived patroni; do lab put 1 "/opt/systems/$name/functions.d" "$source_dir/resources/systems/$name"/functions.d/*.sh; done
+  for name in galera keepalived kubeadm patroni; do lab put 1 "/opt/systems/$name" "$source_dir/resources/systems/$name"/{functions.sh,system.yaml}; done
+  for name in galera keepalived patroni; do lab put 1 "/opt/systems/$name/functions.d" "$source_dir/resources/systems/$name"/functions.d/*.sh; done
   lab put 1 /opt/systems/kubeadm/functions.d "$source_dir/resources/systems/kubeadm/functions.d/crio.sh"
   lab put 1 /opt/tests "$source_dir"/tests/library/*.sh
 }
