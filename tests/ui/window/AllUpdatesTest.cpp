@@ -134,6 +134,7 @@ TEST_F(AllUpdates, AHostThatWasNotAskedIsUnknown)
             host.pendingSince.clear();
         }
         if (id.value == u"shop-kv") {
+            watch->note(id, survey); // the host was up to date before it fell silent
             survey.back() = {.node = survey.back().node, .problem = u"No route"_s};
         }
         watch->note(id, survey);
