@@ -208,8 +208,12 @@ std::map<NodeId, QStringList> ledgerKeys(const ClusterService& cluster, const Sh
     }
     auto ours = hostKeys(*cluster.status()->snapshot);
     for (const Sharer& sharer : sharers) {
+        const SnapshotPtr other = sharer.cluster->status()->snapshot;
+        // Its keys may lack the addresses until all of its nodes have answered.
+        const bool hasSameAddress = other->node(sharer.theirs)->address
+                                    == cluster.status()->snapshot->node(sharer.ours)->address;
         if (sharer.isCertain
-            && hostKeys(*sharer.cluster->status()->snapshot)[sharer.theirs] == ours[sharer.ours]) {
+            && (hasSameAddress || hostKeys(*other)[sharer.theirs] == ours[sharer.ours])) {
             keys[sharer.ours].append(keyOf(*sharer.cluster, sharer.theirs));
         }
     }
