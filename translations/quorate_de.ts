@@ -1527,6 +1527,14 @@
         <source>Finish the upgrade. That rebuilds %1, which is kept on %2, and you can no longer roll back.</source>
         <translation>Schließen Sie das Upgrade ab. Dabei wird %1 (zurückbehalten auf %2) neu aufgebaut, und ein Rollback ist nicht mehr möglich.</translation>
     </message>
+    <message>
+        <source>Version %1 is available. Start here: upgrade the practice clusters in two waves.</source>
+        <translation>Version %1 ist verfügbar. Beginnen Sie hier: Aktualisieren Sie die Übungscluster in zwei Wellen.</translation>
+    </message>
+    <message>
+        <source>Plan a rollout</source>
+        <translation>Rollout planen</translation>
+    </message>
 </context>
 <context>
     <name>Support</name>
@@ -31796,14 +31804,6 @@ Weitere Hilfe
         <translation>Staging wird aktualisiert</translation>
     </message>
     <message>
-        <source>Patching for practice</source>
-        <translation>Patchen zur Übung</translation>
-    </message>
-    <message>
-        <source>Upgrading for practice</source>
-        <translation>Upgrade zur Übung</translation>
-    </message>
-    <message>
         <source>Patching production</source>
         <translation>Produktion wird gepatcht</translation>
     </message>
@@ -34710,6 +34710,38 @@ Weitere Hilfe
             <numerusform>%n Aufgabe bleibt Ihnen</numerusform>
             <numerusform>%n Aufgaben bleiben Ihnen</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>Patch %n practice clusters</source>
+        <comment>Patch %n practice cluster</comment>
+        <translation>
+            <numerusform>%n Übungscluster patchen</numerusform>
+            <numerusform>%n Übungscluster patchen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Upgrade %n practice clusters</source>
+        <comment>Upgrade %n practice cluster</comment>
+        <translation>
+            <numerusform>%n Übungscluster aktualisieren</numerusform>
+            <numerusform>%n Übungscluster aktualisieren</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The practice cluster has no package of a newer version</source>
+        <translation>Der Übungscluster hat kein Paket einer neueren Version</translation>
+    </message>
+    <message>
+        <source>Stop it, and start it again</source>
+        <translation>Stoppen Sie ihn und starten Sie ihn erneut</translation>
+    </message>
+    <message>
+        <source>The practice cluster has no package of %1</source>
+        <translation>Der Übungscluster hat kein Paket für %1</translation>
+    </message>
+    <message>
+        <source>Its latest version is %1</source>
+        <translation>Seine neueste Version ist %1</translation>
     </message>
 </context>
 <context>

@@ -18,11 +18,6 @@ Environment waveOf(Environment environment)
     return environment == Environment::Untagged ? Environment::Production : environment;
 }
 
-auto rankOf(const Candidate& candidate)
-{
-    return std::ranges::find(kWaveOrder, waveOf(candidate.environment)) - kWaveOrder.begin();
-}
-
 bool isLeftOut(const Request& request, const Candidate& candidate)
 {
     return std::ranges::count(request.leftOut, candidate.cluster) > 0;
@@ -39,8 +34,7 @@ Text whyAbsent(const Request& request, const Candidate& candidate)
     if (isLeftOut(request, candidate)) {
         return Text::tr("It was left out");
     }
-    if (candidate.environment == Environment::Practice
-        && request.environments != std::vector{Environment::Practice}) {
+    if (candidate.environment == Environment::Practice && !request.isPractice()) {
         return Text::tr("A practice cluster takes part only in a rollout of its own");
     }
     if (!isInChosenWave(request, candidate)) {
@@ -82,6 +76,21 @@ public:
 private:
     using Candidates = std::vector<const Candidate*>;
 
+    [[nodiscard]] Environment waveFor(const Candidate& candidate) const
+    {
+        if (candidate.environment != Environment::Practice || !takesPart(candidate)) {
+            return waveOf(candidate.environment);
+        }
+        const Candidate* first = *std::ranges::find_if(
+            m_sorted, [this](const Candidate* each) { return takesPart(*each); });
+        return &candidate == first ? Environment::Test : Environment::Production;
+    }
+
+    [[nodiscard]] std::ptrdiff_t rankOf(const Candidate& candidate) const
+    {
+        return std::ranges::find(kWaveOrder, waveFor(candidate)) - kWaveOrder.begin();
+    }
+
     void addWave(Environment environment)
     {
         const Request& request = m_rollout.request;
@@ -90,7 +99,7 @@ private:
                   .needsApproval =
                       std::ranges::count(request.pauseBefore, environment, waveOf) > 0};
         for (const Candidate* candidate : m_sorted) {
-            if (waveOf(candidate->environment) == environment) {
+            if (waveFor(*candidate) == environment) {
                 add(*candidate, wave);
             }
         }

@@ -38,6 +38,16 @@ struct Request {
     std::vector<Environment> pauseBefore{};
     int atOnce = kAtOnceDefault;
     bool operator==(const Request&) const = default;
+
+    /// The first practice cluster then plays test, and the others production.
+    [[nodiscard]] bool isPractice() const
+    {
+        return environments == std::vector{Environment::Practice};
+    }
+    [[nodiscard]] Millis defaultSoak() const
+    {
+        return isPractice() ? Millis(std::chrono::minutes(1)) : Millis(std::chrono::days(1));
+    }
 };
 
 /// Something that must be accepted by its ID, or that is only told.
@@ -108,7 +118,7 @@ struct Member {
 };
 
 struct Wave {
-    Environment environment = Environment::Production; ///< never Untagged
+    Environment environment = Environment::Production; ///< never Untagged or Practice
     std::vector<Member> members{};
     Millis soak{}; ///< after it
     bool needsApproval = false;

@@ -220,7 +220,6 @@ Text workingText(const Rollout& rollout, const Wave& wave)
     case Environment::Staging:
         return patches ? Text::tr("Patching staging") : Text::tr("Upgrading staging");
     case Environment::Practice:
-        return patches ? Text::tr("Patching for practice") : Text::tr("Upgrading for practice");
     case Environment::Production:
     case Environment::Untagged: break;
     }
@@ -326,10 +325,15 @@ Text soakOf(const Rollout& rollout, std::size_t index)
 Text titleOf(const Rollout& rollout)
 {
     const auto count = std::ranges::distance(membersOf(rollout));
+    const Request& request = rollout.request;
+    if (request.isPractice()) {
+        return isPatch(rollout)
+                   ? Text::tr("Patch %n practice clusters", "Patch %n practice cluster", count)
+                   : Text::tr("Upgrade %n practice clusters", "Upgrade %n practice cluster", count);
+    }
     if (isPatch(rollout)) {
         return Text::tr("Patch %n clusters", "Patch %n cluster", count);
     }
-    const Request& request = rollout.request;
     return Text::tr("Upgrade %1 in %n clusters", "Upgrade %1 in %n cluster", count)
         .arg(request.component.isEmpty() ? request.system : request.component);
 }
@@ -390,7 +394,7 @@ Text nameOf(const Wave& wave)
     switch (wave.environment) {
     case Environment::Test: return Text::tr("Test");
     case Environment::Staging: return Text::tr("Staging");
-    case Environment::Practice: return Text::tr("Practice");
+    case Environment::Practice:
     case Environment::Production:
     case Environment::Untagged: break;
     }

@@ -234,6 +234,7 @@ quorate_library(NAME service
     work/Consents.cpp
     work/Offers.cpp
     work/PlanSynopsis.cpp
+    work/PracticePackages.cpp
     work/Staging.cpp
     work/Staging.h
     work/WorkDriver.cpp

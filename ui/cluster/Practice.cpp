@@ -5,8 +5,10 @@
 #include "core/procedure/Paths.h"
 #include "core/service/alert/IncidentStates.h"
 #include "core/service/alert/Timeline.h"
+#include "core/service/cluster/ClusterRegistry.h"
 #include "core/service/plan/UpgradeService.h"
 #include "core/service/run/RunService.h"
+#include "ui/cluster/RolloutLinks.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -56,14 +58,6 @@ Text practiceProblem(const ProgramEnd& end)
 
 bool hasPracticeProgram() { return !practiceProgram().isEmpty(); }
 
-QString practiceFolderOf(const service::ClusterService& cluster)
-{
-    const ClusterFile file = cluster.clusterFile();
-    return file.practice && !file.practice->credentialsFile.isEmpty()
-               ? QFileInfo(file.practice->credentialsFile).absolutePath()
-               : QString();
-}
-
 Async<QString> runPractice(const QString& folder, const QStringList& arguments, QObject* context)
 {
     const ProgramCall call{.program = practiceProgram(),
@@ -88,7 +82,7 @@ Async<QString> makePracticePackage(const service::ClusterService& cluster, QObje
         return ready<QString>(next);
     }
     const QString& version = *next;
-    const QString path = folder + QStringLiteral("/practice-") + version + QStringLiteral(".qpkg");
+    const QString path = practicePackageOf(cluster, version);
     if (QFileInfo::exists(path) && QFileInfo::exists(path + QStringLiteral(".p7s"))) {
         return ready<QString>(path); // a new one would differ from the copies on the nodes
     }
@@ -138,6 +132,28 @@ QString practiceVersionOffered(const UiContext& context, const service::ClusterS
                : QString();
 }
 
+QString practiceRolloutLink(const UiContext& context)
+{
+    if (context.rollouts == nullptr || !unfinishedRollouts(context).empty()) {
+        return {};
+    }
+    const SystemKind system = SystemKind::Cm; // the one that serves its users during an upgrade
+    const auto canBeUpgraded = [&](const ClusterId& id) {
+        const service::ClusterService* cluster =
+            context.clusters.isPolled(id) ? context.clusters.service(id) : nullptr;
+        return cluster != nullptr && cluster->status()->practice
+               && cluster->status()->identity.system == system
+               && !practiceVersionOffered(context, *cluster).isEmpty();
+    };
+    if (std::ranges::count_if(context.clusters.clusters(), canBeUpgraded) < 2) {
+        return {};
+    }
+    return rolloutPlanLink({.kind = rollout::Request::Kind::Upgrade,
+                            .system = system.id,
+                            .to = QStringLiteral("latest"),
+                            .environments = {Environment::Practice}});
+}
+
 std::vector<AttentionItem> practiceSuggestions(const UiContext& context,
                                                const service::ClusterService& cluster)
 {
@@ -150,6 +166,14 @@ std::vector<AttentionItem> practiceSuggestions(const UiContext& context,
     const bool hasUpgraded = succeeded && !succeeded->empty();
     if (const QString version = hasUpgraded ? QString() : practiceVersionOffered(context, cluster);
         !version.isEmpty()) {
+        if (const QString link = practiceRolloutLink(context); !link.isEmpty()) {
+            return {
+                {link, Glyph::Package, Tone::Accent,
+                 QObject::tr("Version %1 is available. Start here: upgrade the practice clusters "
+                             "in two waves.")
+                     .arg(version),
+                 QObject::tr("Plan a rollout")}};
+        }
         return {{QStringLiteral("upgrade"), Glyph::Package, Tone::Accent,
                  QObject::tr("Version %1 is available. Start here: upgrade these simulated nodes, "
                              "one at a time.")

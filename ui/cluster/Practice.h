@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/cluster/ClusterService.h"
+#include "core/service/work/PracticePackages.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/context/UiContext.h"
 
@@ -9,8 +9,6 @@ namespace quorate::ui {
 
 /// Whether quorate-sandbox is installed beside this program.
 [[nodiscard]] bool hasPracticeProgram();
-/// The folder of a practice cluster on this computer; empty for any other cluster.
-[[nodiscard]] QString practiceFolderOf(const service::ClusterService& cluster);
 /// Runs quorate-sandbox on the cluster in `folder`, and returns what it printed.
 [[nodiscard]] Async<QString> runPractice(const QString& folder, const QStringList& arguments,
                                          QObject* context);
@@ -27,6 +25,8 @@ namespace quorate::ui {
 /// The version that makePracticePackage would make; empty unless a procedure leads to it.
 [[nodiscard]] QString practiceVersionOffered(const UiContext& context,
                                              const service::ClusterService& cluster);
+/// The link to the plan of a rollout; empty unless several practice clusters can be upgraded.
+[[nodiscard]] QString practiceRolloutLink(const UiContext& context);
 /// What to try on a healthy practice cluster: an upgrade first, then a failure.
 [[nodiscard]] std::vector<AttentionItem>
 practiceSuggestions(const UiContext& context, const service::ClusterService& cluster);

@@ -16,15 +16,14 @@ QString rolloutPlanLink(const rollout::Request& request)
     for (const ClusterId& cluster : request.leftOut) {
         leftOut.append(cluster.value);
     }
-    const QJsonObject fields{
-        {u"isUpgrade"_s, request.kind == rollout::Request::Kind::Upgrade},
-        {u"system"_s, request.system},
-        {u"component"_s, request.component},
-        {u"to"_s, request.to},
-        {u"securityOnly"_s, request.securityOnly},
-        {u"excluded"_s, QJsonArray::fromStringList(request.excluded)},
-        {u"isPractice"_s, request.environments == std::vector{Environment::Practice}},
-        {u"leftOut"_s, leftOut}};
+    const QJsonObject fields{{u"isUpgrade"_s, request.kind == rollout::Request::Kind::Upgrade},
+                             {u"system"_s, request.system},
+                             {u"component"_s, request.component},
+                             {u"to"_s, request.to},
+                             {u"securityOnly"_s, request.securityOnly},
+                             {u"excluded"_s, QJsonArray::fromStringList(request.excluded)},
+                             {u"isPractice"_s, request.isPractice()},
+                             {u"leftOut"_s, leftOut}};
     return kRolloutPlanLink
            + QString::fromUtf8(QJsonDocument(fields).toJson(QJsonDocument::Compact));
 }

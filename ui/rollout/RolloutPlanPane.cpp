@@ -27,8 +27,6 @@
 namespace quorate::ui {
 namespace {
 
-constexpr Millis kSoakAtFirst = std::chrono::days(1);
-
 Text productionWord() { return Text::tr("production"); }
 
 bool reachesProduction(const rollout::Rollout& rollout)
@@ -190,7 +188,7 @@ void RolloutPlanPane::begin(const rollout::Request& request)
 {
     m_hasDraft = true;
     m_request = request;
-    m_request.soak = kSoakAtFirst;
+    m_request.soak = request.defaultSoak();
     m_request.pauseBefore = {Environment::Production};
     m_soaks.clear();
     m_plan = {};

@@ -134,7 +134,9 @@ QComboBox* WaveCards::makeSoak(Card& card, Environment wave)
         box->addItem(title.translated(), qint64(soak.count()));
     };
     add(Text::tr("No time"), {});
-    add(Text::tr("%n minutes", "%n minute", 10), std::chrono::minutes(10));
+    for (const int minutes : {1, 10}) {
+        add(Text::tr("%n minutes", "%n minute", minutes), std::chrono::minutes(minutes));
+    }
     for (const int hours : {1, 4, 12}) {
         add(Text::tr("%n hours", "%n hour", hours), std::chrono::hours(hours));
     }

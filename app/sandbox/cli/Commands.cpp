@@ -11,6 +11,7 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QJsonArray>
+#include <QRegularExpression>
 
 #include <cstdio>
 
@@ -167,6 +168,11 @@ Result<Settings> describeCluster(const Options& options, const QString& folder)
                        : system == QLatin1String("mss") ? QStringLiteral("14.1.0")
                                                         : QStringLiteral("2.10.0");
     settings.name = QStringLiteral("practice-") + system;
+    // A rollout's clusters need different names.
+    const QRegularExpression numbered(QStringLiteral("^%1-[0-9]{1,3}$").arg(settings.name));
+    if (const QString own = QFileInfo(folder).fileName(); numbered.match(own).hasMatch()) {
+        settings.name = own;
+    }
     settings.speed = *speed;
     const int first = *port > 0 ? *port : choosePorts(*count + *spare);
     for (int node = 0; node < *count + *spare; ++node) {
@@ -228,6 +234,9 @@ Result<void> up(const Options& options)
         if (const Result<void> created = create(*settings); !created) {
             return created;
         }
+    }
+    if (const Result<void> offered = offerNextVersion(*settings); !offered) {
+        return offered;
     }
     for (const NodeEntry& node : toStart) {
         if (const Result<void> started = startNode(*settings, node.id, true); !started) {

@@ -28,6 +28,8 @@ using Commands = std::vector<Command>;
 [[nodiscard]] Commands controlCommands();
 [[nodiscard]] Commands activationCommands();
 
+/// Puts the package of the next minor version into the folder, where Quorate looks for it.
+[[nodiscard]] Result<void> offerNextVersion(const Settings& settings);
 /// Starts the supervisor of one node.
 [[nodiscard]] Result<void> startNode(const Settings& settings, const QString& node, bool fast);
 /// Waits until all `nodes` respond and report a leader. The error says which do not.

@@ -72,7 +72,37 @@ QString defaultRange(const QString& system, const Version& version)
     return QStringLiteral(">=%1.0.0 <%2").arg(version.major).arg(version.toString());
 }
 
+Manifest practiceManifest(const QString& system, const Version& version, qint64 size)
+{
+    return {.name = QStringLiteral("quorate-practice-") + system,
+            .system = system,
+            .version = version.toString(),
+            .from = {defaultRange(system, version)},
+            .notes = QStringLiteral("Practice package; its payload is random."),
+            .payloadSizeBytes = size};
+}
+
+Result<Identity> publisherOf(const Settings& settings)
+{
+    return Identity::load(settings.path(QStringLiteral("publisher.pem")),
+                          settings.path(QStringLiteral("publisher.key")));
+}
+
 } // namespace
+
+Result<void> offerNextVersion(const Settings& settings)
+{
+    constexpr qint64 kPayloadBytes = 2LL * 1024 * 1024;
+    const Version first = Version::parse(settings.version).value_or(Version());
+    const Version next{.major = first.major, .minor = first.minor + 1};
+    const QString file = settings.path(QStringLiteral("practice-%1.qpkg").arg(next.toString()));
+    if (QFile::exists(file + QStringLiteral(".p7s"))) {
+        return {}; // a new one would differ from the copies on the nodes
+    }
+    return publisherOf(settings).and_then([&](const Identity& signer) {
+        return writePackage(file, practiceManifest(settings.system, next, kPayloadBytes), &signer);
+    });
+}
 
 Result<void> startNode(const Settings& settings, const QString& node, bool fast)
 {
@@ -182,11 +212,10 @@ Result<void> package(const Options& options)
     if (!version) {
         return usage(QStringLiteral("\"%1\" is not a version such as 14.2.0").arg(*text));
     }
-    Manifest manifest;
-    manifest.system = options.value("--system", settings->system);
-    manifest.name = options.value("--name", QStringLiteral("quorate-practice-") + manifest.system);
-    manifest.version = version->toString();
-    const QString ranges = options.value("--from", defaultRange(manifest.system, *version));
+    Manifest manifest =
+        practiceManifest(options.value("--system", settings->system), *version, *size);
+    manifest.name = options.value("--name", manifest.name);
+    const QString ranges = options.value("--from", std::exchange(manifest.from, {}).first());
     for (const QString& range : ranges.split(QLatin1Char(','), Qt::SkipEmptyParts)) {
         if (!matches(range, *version)) {
             return usage(
@@ -194,15 +223,12 @@ Result<void> package(const Options& options)
         }
         manifest.from.append(range.trimmed());
     }
-    manifest.notes = QStringLiteral("Practice package; its payload is random.");
-    manifest.payloadSizeBytes = *size;
     if (options.has("--unsigned")) {
         return writePackage(*file, manifest, nullptr);
     }
     const Result<Identity> signer =
         options.has("--stranger") ? makePublisher(QStringLiteral("Untrusted practice publisher"))
-                                  : Identity::load(settings->path(QStringLiteral("publisher.pem")),
-                                                   settings->path(QStringLiteral("publisher.key")));
+                                  : publisherOf(*settings);
     return signer ? writePackage(*file, manifest, &*signer) : fail(signer.error());
 }
 

@@ -9,6 +9,7 @@
 #include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/rollout/RolloutBook.h"
 #include "core/service/shared/Sharers.h"
+#include "core/service/work/PracticePackages.h"
 
 #include <QRegularExpression>
 
@@ -28,7 +29,8 @@ QString releaseOfHost(const HostUpdates& host)
     return match.hasMatch() ? match.captured() : host.os;
 }
 
-Candidate candidateOfProfile(const store::ClusterProfile& profile, const rollout::RolloutId& other)
+Candidate candidateOfProfile(const store::ClusterProfile& profile, const rollout::Request& request,
+                             const rollout::RolloutId& other)
 {
     const ClusterIdentity identity = identityOf(profile);
     Candidate candidate{.cluster = profile.id,
@@ -39,7 +41,9 @@ Candidate candidateOfProfile(const store::ClusterProfile& profile, const rollout
         candidate.hosts.push_back(
             {.node = node.id, .key = profile.id.value + u'/' + node.id.value});
     }
-    if (!factsOf(profile.file.platform).usesSsh) {
+    const bool hasPracticePackages = profile.file.practice && request.isPractice()
+                                     && request.kind == rollout::Request::Kind::Upgrade;
+    if (!factsOf(profile.file.platform).usesSsh && !hasPracticePackages) {
         candidate.cannotTakePart = Text::tr("Quorate has no access to its hosts' packages");
     } else if (profile.readOnly) {
         candidate.cannotTakePart = Text::tr("It is read-only");
@@ -94,6 +98,10 @@ private:
         if (!survey || (status->nodesReachable == 0 && status->connectionError)) {
             m_found.obstacles[candidate.cluster] =
                 status->connectionError ? *status->connectionError : survey.error();
+            return;
+        }
+        if (!practiceFolderOf(*cluster).isEmpty()) {
+            takeVersion(candidate.cluster, choosePracticeVersion(*cluster, m_request.to));
             return;
         }
         for (rollout::CandidateHost& host : candidate.hosts) {
@@ -170,11 +178,16 @@ private:
         const Result<QString> version = product::chooseVersion(
             offerIn(group.hosts).value_or(product::VersionOffer()), m_request.to);
         for (const ClusterId& id : group.clusters) {
-            if (version) {
-                m_found.versions[id] = *version;
-            } else {
-                m_found.obstacles[id] = version.error();
-            }
+            takeVersion(id, version);
+        }
+    }
+
+    void takeVersion(const ClusterId& id, const Result<QString>& version)
+    {
+        if (version) {
+            m_found.versions[id] = *version;
+        } else {
+            m_found.obstacles[id] = version.error();
         }
     }
 
@@ -223,7 +236,11 @@ private:
 /// The hosts' keys need a poll of every cluster that may share one of them.
 Async<UpdateSurvey> surveyWithSharers(const RolloutMeans& means, const ClusterId& id)
 {
-    static_cast<void>(means.cluster(id));
+    if (ClusterService* cluster = means.cluster(id);
+        cluster != nullptr && !practiceFolderOf(*cluster).isEmpty()) {
+        return andThen(cluster->refresh(),
+                       [](const StatusPtr&) { return Result<UpdateSurvey>(UpdateSurvey()); });
+    }
     return andThen(means.upgrades.updates(id, true), [means, id](const UpdateSurvey& hosts) {
         ClusterService* cluster = means.cluster(id);
         if (cluster == nullptr || sharersOf(means.context, *cluster).empty()) {
@@ -243,7 +260,8 @@ surveyCandidates(const RolloutMeans& means, const rollout::Request& request,
 {
     std::vector<Candidate> candidates;
     for (const ClusterId& id : means.clusters.clusters()) {
-        candidates.push_back(candidateOfProfile(*means.clusters.profile(id), rolloutOf(id)));
+        candidates.push_back(
+            candidateOfProfile(*means.clusters.profile(id), request, rolloutOf(id)));
     }
     const rollout::Rollout draft = rollout::arrange(request, candidates);
     std::vector<ClusterId> asked;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/ShellQuote.h"
+#include "core/domain/Vitals.h"
 #include "core/platform/feature/HostMembers.h"
 #include "core/service/rollout/HostWork.h"
 #include "core/system/Library.h"
@@ -72,6 +73,24 @@ Async<QString> askForMark(ClusterService& cluster, const platform::Capabilities&
         [&](platform::HostMembers& hosts) { return hosts.ask(node.value, command); });
 }
 
+/// A practice node is one process, which a crash or a power cut gives another boot ID.
+HostMark markOfPracticeNode(const NodeRecord& record)
+{
+    const std::optional<Seconds> uptime = record.last ? uptimeOf(*record.last) : std::nullopt;
+    if (!record.isReachable() || !record.last || !uptime) {
+        return {.node = record.id, .problem = Text::tr("it does not respond")};
+    }
+    const NodeSelf& self = record.last->self;
+    return {.node = record.id, .bootId = self.bootId, .uptime = *uptime};
+}
+
+Result<std::vector<HostMark>> marksOfPracticeNodes(const StatusPtr& status)
+{
+    std::vector<HostMark> marks;
+    std::ranges::transform(status->snapshot->nodes, std::back_inserter(marks), markOfPracticeNode);
+    return marks;
+}
+
 Async<std::vector<HostMark>> readPolledMarks(ClusterService& cluster)
 {
     const platform::Capabilities able = cluster.platform().capabilities();
@@ -97,6 +116,9 @@ Async<std::vector<HostMark>> readPolledMarks(ClusterService& cluster)
 
 Async<std::vector<HostMark>> readHostMarks(Context& /*context*/, ClusterService& cluster)
 {
+    if (cluster.clusterFile().practice) {
+        return andThen(cluster.refresh(), marksOfPracticeNodes);
+    }
     const StatusPtr status = cluster.status();
     const std::vector<NodeRecord>& nodes = status->snapshot->nodes;
     if (!nodes.empty() && std::ranges::all_of(nodes, &NodeRecord::isReachable)) {

@@ -57,6 +57,18 @@ Async<bool> callForDownloads(ClusterService& cluster, const QString& function,
     });
 }
 
+Result<InstalledByNode> versionsOfPracticeNodes(const StatusPtr& status)
+{
+    InstalledByNode installed;
+    for (const NodeRecord& record : status->snapshot->nodes) {
+        if (record.last) {
+            installed[record.id] = {
+                {status->identity.system.id, record.last->self.version.toString()}};
+        }
+    }
+    return installed;
+}
+
 } // namespace
 
 Async<bool> downloadForRollout(Context& /*context*/, ClusterService& cluster,
@@ -88,6 +100,9 @@ Async<bool> removeRolloutDownloads(Context& /*context*/, ClusterService& cluster
 Async<InstalledByNode> readInstalled(Context& context, ClusterService& cluster,
                                      const rollout::RolloutId& id)
 {
+    if (cluster.clusterFile().practice) {
+        return andThen(cluster.refresh(), versionsOfPracticeNodes);
+    }
     UpdateActions actions;
     for (const ClusterFileNode& node : cluster.clusterFile().nodes) {
         actions[node.id] = QStringLiteral("patch-os");

@@ -6,6 +6,7 @@
 #include "core/service/rollout/HostWork.h"
 #include "core/service/rollout/MemberWork.h"
 #include "core/service/rollout/SoakWitness.h"
+#include "core/service/work/PracticePackages.h"
 
 #include <QTimer>
 
@@ -180,8 +181,10 @@ void RolloutDriver::work(const rollout::Effect& effect, const RolloutPtr& rollou
 
 void RolloutDriver::download(const rollout::Member& member, QObject* job, int attempt)
 {
-    const auto fetch = [&context = m_means.context, id = m_id, member](ClusterService* cluster) {
-        return downloadForRollout(context, *cluster, id, member);
+    const auto fetch = [means = m_means, id = m_id, member](ClusterService* cluster) {
+        return cluster->clusterFile().practice
+                   ? stagePracticePackage(means.upgrades, *cluster, member.to)
+                   : downloadForRollout(means.context, *cluster, id, member);
     };
     deliver(andThen(m_means.polled(member.cluster), fetch), job,
             [this, member, job, attempt](const Result<bool>& done) {

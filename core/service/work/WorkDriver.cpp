@@ -6,6 +6,7 @@
 #include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/rollback/LaterWork.h"
 #include "core/service/work/Choice.h"
+#include "core/service/work/PracticePackages.h"
 
 #include <algorithm>
 
@@ -94,6 +95,36 @@ void WorkDriver::begin(WorkOrder order, bool isAttended)
         takePlan(*m_order.plan);
         return;
     }
+    const PlanRequest& asked = m_order.request;
+    if (!asked.to.isEmpty() && asked.component.isEmpty()
+        && !practiceFolderOf(*m_cluster).isEmpty()) {
+        takePracticePackage();
+        return;
+    }
+    completeRequest();
+}
+
+void WorkDriver::takePracticePackage()
+{
+    m_work = {.kind = m_order.kind, .to = m_order.request.to};
+    const Result<QString> version = choosePracticeVersion(*m_cluster, m_order.request.to);
+    if (!version) {
+        refuse(version.error());
+        return;
+    }
+    enter(Stage::Planning);
+    after(m_upgrades.inspect(practicePackageOf(*m_cluster, *version), m_clusterId, {},
+                             m_pending.get_token()),
+          [this](const Package& package) {
+              m_order.request.to.clear();
+              m_order.request.package = package;
+              m_order.stagesPackage = true;
+              completeRequest();
+          });
+}
+
+void WorkDriver::completeRequest()
+{
     const ClusterIdentity cluster = m_cluster->status()->identity;
     const auto request =
         completedRequest(m_order.kind, m_order.request, cluster, m_upgrades, m_runs);

@@ -72,6 +72,8 @@ private:
     template <typename T, typename Use>
     void after(Async<T> answer, Use use);
     void begin(WorkOrder order, bool isAttended);
+    void takePracticePackage();
+    void completeRequest();
     void enter(Stage stage);
     void makePlan();
     void onPlanned(const Result<procedure::Plan>& plan);

@@ -52,12 +52,13 @@ quorate_rare_cases(ctl_integration
   CtlCm.goesOneMinor* CtlExclusions.AScheduled* CtlFault.aFailedVerification* CtlMember.TheSpare* CtlProduct.BehindAWebServer* CtlReplication.AnUpgrade* CtlRun.ctrlC*)
 quorate_test(NAME ctl_rollout IN integration_tests LABEL integration SHARDS 2 TIMEOUT 1200
   SOURCES
+    PracticeRolloutTest.cpp
     RolloutDriverTest.cpp
     RolloutPlanningTest.cpp
     RolloutSoakTest.cpp
     RolloutWindowsTest.cpp
   LINKS quorate::ctl_driver quorate::service
-  PROGRAMS quoratectl)
+  PROGRAMS quorate-sandbox quoratectl)
 # Mostly waiting for limits: two shards, so that ctest overlaps them.
 quorate_test(NAME ctl_fault_matrix IN integration_tests LABEL integration SHARDS 2 TIMEOUT 1500
   SOURCES FaultMatrixTest.cpp

@@ -57,6 +57,19 @@ TEST(RolloutCompose, WavesAreTheEnvironments)
         "p(b) u(a)");
 }
 
+TEST(RolloutCompose, TheFirstPracticeClusterThatTakesPartPlaysTestAndTheOthersProduction)
+{
+    using Environment::Practice, Environment::Production;
+    const std::vector all{cluster("z", Practice, "a"), cluster("y", Practice, "b"),
+                          cluster("x", Practice, "c"), cluster("real", Environment::Test, "d")};
+    const Rollout plan = arrange({.environments = {Practice}, .pauseBefore = {Production}}, all);
+    EXPECT_EQ(layoutOf(plan), "x(c) | y(b) z(a)");
+    EXPECT_EQ(plan.waves.at(0).environment, Environment::Test);
+    EXPECT_TRUE(plan.waves.at(1).needsApproval);
+    EXPECT_EQ(layoutOf(arrange({.environments = {Practice}, .leftOut = {all.at(2).cluster}}, all)),
+              "y(b) | z(a)");
+}
+
 TEST(RolloutCompose, AbsentClustersHaveTheirReasons)
 {
     std::vector all{cluster("a", Environment::Test, "a"), cluster("b", Environment::Test, "b"),

@@ -14,10 +14,13 @@ namespace {
 
 using RolloutKind = rollout::Request::Kind;
 
-Result<Millis> soakOf(const Arguments& arguments)
+Result<Millis> soakOf(const Arguments& arguments, const rollout::Request& request)
 {
+    if (!arguments.has("--soak")) {
+        return request.defaultSoak();
+    }
     static const QRegularExpression days(QStringLiteral(R"(\A(?:([0-9]{1,2}) ?d|0)\z)"));
-    const QString text = arguments.value("--soak", u"1d"_s);
+    const QString text = arguments.value("--soak");
     if (const auto match = days.match(text); match.hasMatch()) {
         return std::chrono::days(match.captured(1).toInt());
     }
@@ -124,11 +127,9 @@ Result<rollout::Request> rolloutRequestOf(Session& session, RolloutKind kind)
                              .securityOnly = single->securityOnly,
                              .excluded = single->excluded,
                              .parameters = single->parameters};
-    return readInto(request.soak, soakOf(arguments))
+    return readInto(request.environments, environmentsOf(arguments, "--environment"))
+        .and_then([&] { return readInto(request.soak, soakOf(arguments, request)); })
         .and_then([&] { return readInto(request.atOnce, atOnceOf(arguments)); })
-        .and_then([&] {
-            return readInto(request.environments, environmentsOf(arguments, "--environment"));
-        })
         .and_then([&] {
             return readInto(request.pauseBefore, environmentsOf(arguments, "--pause-before"));
         })
