@@ -19,6 +19,7 @@ quorate_program(NAME quorate
     DemoDriver.cpp
     DemoDriver.h
     main.cpp
+    RolloutDemo.cpp
   LINKS quorate::program quorate::service)
 add_dependencies(quorate quorate-helper)
 target_compile_definitions(quorate PRIVATE QUORATE_VERSION="${PROJECT_VERSION}" QUORATE_APPLICATION_ID="${quorate_application_id}")

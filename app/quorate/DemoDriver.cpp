@@ -2,6 +2,7 @@
 #include "app/quorate/DemoDriver.h"
 
 #include "core/base/VisibleText.h"
+#include "core/service/rollout/ChangeReports.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/run/RunPage.h"
@@ -35,6 +36,10 @@ DemoDriver::DemoDriver(Options options, ui::MainWindow& window, service::Service
     , m_options(std::move(options))
     , m_window(window)
     , m_services(services)
+    , m_rolloutDemo(window, services,
+                    {.picture = std::bind_front(&DemoDriver::picture, this),
+                     .press = std::bind_front(&DemoDriver::press, this),
+                     .say = say})
 {
     connect(&m_timer, &QTimer::timeout, this, &DemoDriver::poll);
 }
@@ -84,7 +89,7 @@ void DemoDriver::end(int exitCode, const Text& sentence)
 
 void DemoDriver::poll()
 {
-    const Millis limit = m_stage == Stage::Run ? kRunMax : kStageMax;
+    const Millis limit = m_stage == Stage::Run || m_stage == Stage::Rollout ? kRunMax : kStageMax;
     if (m_stageClock.elapsed() > limit.count()) {
         picture(QStringLiteral("stuck"));
         end(1, QStringLiteral("demo: stage %1 timed out").arg(static_cast<int>(m_stage)));
@@ -114,6 +119,10 @@ bool DemoDriver::advance()
         }
         return true;
     case Stage::Metering:
+        if (m_options.showsRollout) {
+            m_stage = Stage::Rollout;
+            return false;
+        }
         if (m_hasAskedForCluster) {
             picture(QStringLiteral("metering"));
         }
@@ -122,6 +131,7 @@ bool DemoDriver::advance()
     case Stage::Wizard: return driveWizard();
     case Stage::Run: return watchRun();
     case Stage::Report: saveReport(); return false;
+    case Stage::Rollout: watchRollout(); return false;
     }
     return false;
 }
@@ -300,22 +310,33 @@ void DemoDriver::saveReport()
     // Wait first: the window lays out its new rows only when the event loop runs.
     QTimer::singleShot(m_options.look, this, [this, view] {
         picture(QStringLiteral("overview-after"));
-        exportReport(*view);
+        endWithReport(m_services.runs().exportReport(view->id, m_options.folder),
+                      view->phase == run::RunPhase::Succeeded, view->sentence);
     });
 }
 
-void DemoDriver::exportReport(const run::RunView& view)
+void DemoDriver::watchRollout()
 {
-    const bool succeeded = view.phase == run::RunPhase::Succeeded;
-    deliver(m_services.runs().exportReport(*m_run, m_options.folder), this,
-            [this, succeeded, sentence = view.sentence](const Result<QStringList>& files) {
-                if (!files) {
-                    end(1, Text::layout("demo: %1").arg(describe(files.error())));
-                    return;
-                }
-                say(QStringLiteral("report %1").arg(files->join(QLatin1Char(' '))));
-                end(succeeded ? 0 : 1, sentence);
-            });
+    const service::RolloutPtr rollout = m_rolloutDemo.advance();
+    if (!rollout) {
+        return;
+    }
+    m_timer.stop();
+    const rollout::Verdict verdict = rollout::verdictOf(*rollout, {}, m_services.clock().now());
+    endWithReport(m_services.changeReports().save({.rollouts = {rollout->id}}, m_options.folder),
+                  rollout->phase == rollout::Rollout::Phase::Done, verdict.rest);
+}
+
+void DemoDriver::endWithReport(Async<QStringList> report, bool succeeded, const Text& sentence)
+{
+    deliver(std::move(report), this, [this, succeeded, sentence](const Result<QStringList>& files) {
+        if (!files) {
+            end(1, Text::layout("demo: %1").arg(describe(files.error())));
+            return;
+        }
+        say(QStringLiteral("report %1").arg(files->join(QLatin1Char(' '))));
+        end(succeeded ? 0 : 1, sentence);
+    });
 }
 
 } // namespace quorate::app

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "app/quorate/RolloutDemo.h"
 #include "core/service/Services.h"
 #include "ui/shell/MainWindow.h"
 
@@ -25,8 +26,9 @@ public:
     struct Options {
         QString folder; ///< for the screenshots and the report
         QString packageFile;
-        QString sha256;    ///< of a vendor's file; empty for a practice cluster
-        Millis look{1500}; ///< delay that mimics a user reading the screen
+        QString sha256;            ///< of a vendor's file; empty for a practice cluster
+        Millis look{1500};         ///< delay that mimics a user reading the screen
+        bool showsRollout = false; ///< of the practice clusters, in place of the one upgrade
     };
     DemoDriver(Options options, ui::MainWindow& window, service::Services& services,
                QObject* parent);
@@ -43,7 +45,8 @@ private:
         Metering, ///< shown only for a practice cluster that the window has started
         Wizard,
         Run,
-        Report
+        Report,
+        Rollout ///< takes the place of the last three
     };
     void poll();
     [[nodiscard]] bool advance();   ///< true when the stage is over
@@ -54,7 +57,8 @@ private:
     void fillVendorPages(const ui::UpgradeController& controller);
     [[nodiscard]] bool watchRun();
     void saveReport();
-    void exportReport(const run::RunView& view);
+    void watchRollout();
+    void endWithReport(Async<QStringList> report, bool succeeded, const Text& sentence);
     void picture(const QString& name);
     bool press(const QString& objectName);
     void end(int exitCode, const Text& sentence);
@@ -64,6 +68,7 @@ private:
     Options m_options;
     ui::MainWindow& m_window;
     service::Services& m_services;
+    RolloutDemo m_rolloutDemo;
     QTimer m_timer;
     QElapsedTimer m_stageClock;
     Stage m_stage = Stage::Connect;

@@ -42,6 +42,7 @@ struct Arguments {
     QString package;
     QString sha256;
     Millis demoLook{0};
+    bool demoRollout = false;
     bool firstPaint = false;
     bool verbose = false;
 };
@@ -76,13 +77,16 @@ Arguments parseArguments(const QCoreApplication& app)
     const QCommandLineOption look(QStringLiteral("demo-look"),
                                   QStringLiteral("How long --demo-drive stays on each page."),
                                   QStringLiteral("MS"), QStringLiteral("1500"));
+    const QCommandLineOption rollout(
+        QStringLiteral("demo-rollout"),
+        QStringLiteral("Let --demo-drive upgrade the connected practice clusters in a rollout."));
     const QCommandLineOption firstPaint(
         QStringLiteral("exit-after-first-paint"),
         QStringLiteral("Exit once the window is painted (to measure start-up time)."));
     const QCommandLineOption verbose(
         QStringLiteral("verbose"),
         QStringLiteral("Log more detail, and copy the log to standard error."));
-    parser.addOptions({home, open, verbose, demo, package, sha256, look, firstPaint});
+    parser.addOptions({home, open, verbose, demo, package, sha256, look, rollout, firstPaint});
     parser.addPositionalArgument(QStringLiteral("file"), QStringLiteral("Same as --open."),
                                  QStringLiteral("[FILE]"));
     parser.process(app);
@@ -97,6 +101,7 @@ Arguments parseArguments(const QCoreApplication& app)
     arguments.package = parser.value(package);
     arguments.sha256 = parser.value(sha256);
     arguments.demoLook = Millis(parser.value(look).toInt());
+    arguments.demoRollout = parser.isSet(rollout);
     arguments.firstPaint = parser.isSet(firstPaint);
     arguments.verbose = parser.isSet(verbose);
     return arguments;
@@ -148,9 +153,9 @@ int showFailure(const ui::Theme& theme, const Error& error, const QString& home)
 
 void startDemo(const Arguments& arguments, ui::MainWindow& window, service::Services& all)
 {
-    auto* driver = new app::DemoDriver(
-        {arguments.demoFolder, arguments.package, arguments.sha256, arguments.demoLook}, window,
-        all, &window);
+    auto* driver = new app::DemoDriver({arguments.demoFolder, arguments.package, arguments.sha256,
+                                        arguments.demoLook, arguments.demoRollout},
+                                       window, all, &window);
     QObject::connect(driver, &app::DemoDriver::finished, driver, &QApplication::exit,
                      Qt::QueuedConnection);
     driver->start();

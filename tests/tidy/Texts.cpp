@@ -84,7 +84,9 @@ constexpr NoText kNoTexts[] = {
      "PlanText|certificate/"
      "BoardFiles)",
      ""},
-    {"^(app/quorate/(DemoDriver|main)|ui/common/SceneRenderer|core/service/alert/Metrics)", ""},
+    {"^(app/quorate/(DemoDriver|RolloutDemo|main)|ui/common/SceneRenderer|core/service/alert/"
+     "Metrics)",
+     ""},
     // Names, formats and commands.
     {"", "^(CipherTrust Manager|Sentinel RMS|Microsoft Teams|Sans Serif|Quorate evidence, %1)$"},
     {"^core/product/Activation", "^(Automated Sign-On|Advanced Authentication|Terminal ID)"},
