@@ -10,6 +10,9 @@
 #include "tests/support/Languages.h"
 #include "tests/support/Test.h"
 
+#include <QJsonDocument>
+#include <QJsonObject>
+
 namespace quorate::ctl {
 namespace {
 
@@ -318,6 +321,17 @@ void expectCurrentPage(const QString& name, const QString& wanted)
     }
     EXPECT_TRUE(test::textOfFile(path) == wanted)
         << path.toStdString() << " is out of date: run this test with QUORATE_REWRITE=1";
+}
+
+TEST(Reference, EveryCommandHasAnEntryInTheSchemaOfItsJson)
+{
+    QFile file(test::sourcePath(u"docs/quoratectl.schema.json"_s));
+    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    const QJsonObject entries = QJsonDocument::fromJson(file.readAll())[u"$defs"].toObject();
+    for (const CommandSpec& command : commands()) {
+        EXPECT_TRUE(entries.contains(test::text(command.words).replace(u' ', u'-')))
+            << command.words;
+    }
 }
 
 TEST(Reference, OfTheCommandsIsCurrent) { expectCurrentPage(u"commands"_s, commandsPage()); }
