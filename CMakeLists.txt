@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 4.4)
 set(CMAKE_OSX_DEPLOYMENT_TARGET 14.0 CACHE STRING "The oldest macOS that runs the programs")
-project(quorate VERSION 0.6.0 DESCRIPTION "Console for clustered appliances, with guided upgrades" LANGUAGES CXX)
+project(quorate VERSION 0.7.0 DESCRIPTION "Console for clustered appliances, with guided upgrades" LANGUAGES CXX)
 set(quorate_application_id org.quorate.Quorate)
 if(WIN32)
   enable_language(RC)
