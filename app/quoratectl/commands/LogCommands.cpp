@@ -30,19 +30,12 @@ Result<platform::LogQuery> logPeriodOf(const Arguments& arguments)
     if (arguments.has("--minutes") && arguments.has("--from")) {
         return fail(usage(Text::tr("Give either --minutes or --from")));
     }
-    const metering::Zone zone = metering::Zone::system();
-    const auto from = timeOption(arguments, "--from", zone, Edge::Begin);
-    const auto until = timeOption(arguments, "--to", zone, Edge::End);
-    if (!from || !until) {
-        return fail(from ? until.error() : from.error());
+    const Result<LocalPeriod> period = localPeriodOf(arguments);
+    if (!period) {
+        return fail(period.error());
     }
-    if (*from && *until && *from >= *until) {
-        return fail(usage(Text::tr("--from must be earlier than --to")));
-    }
-    const auto toTime = [](qint64 millis) { return TimePoint(Millis(millis)); };
-    platform::LogQuery query{.last = std::chrono::minutes(minutes),
-                             .from = from->transform(toTime),
-                             .to = until->transform(toTime)};
+    platform::LogQuery query{
+        .last = std::chrono::minutes(minutes), .from = period->from, .to = period->until};
     if (query.to && !query.from) {
         query.from = *query.to - query.last;
     }

@@ -124,21 +124,15 @@ Result<run::RunQuery> runQueryOf(Session& session)
     if (!clusters) {
         return fail(clusters.error());
     }
-    const metering::Zone zone = metering::Zone::system();
-    const auto from = timeOption(arguments, "--from", zone, Edge::Begin);
-    const auto until = timeOption(arguments, "--to", zone, Edge::End);
-    if (!from || !until) {
-        return fail(from ? until.error() : from.error());
+    const Result<LocalPeriod> period = localPeriodOf(arguments);
+    if (!period) {
+        return fail(period.error());
     }
-    if (*from && *until && *from >= *until) {
-        return fail(usage(Text::tr("--from must be earlier than --to")));
-    }
-    const auto toTime = [](qint64 millis) { return TimePoint(Millis(millis)); };
     return run::RunQuery{.clusters = *clusters,
                          .ticket = arguments.value("--ticket").trimmed(),
                          .person = arguments.value("--operator").trimmed(),
-                         .from = from->transform(toTime),
-                         .until = until->transform(toTime)};
+                         .from = period->from,
+                         .until = period->until};
 }
 
 std::vector<OptionSpec> runListOptions()

@@ -114,8 +114,8 @@ std::optional<NodeFailure> failureOf(ClusterService& cluster, const NodeId& node
         return isSilent ? std::optional(failure) : std::nullopt;
     }
     const NodeSelf& self = record->last->self;
-    const auto kept = keptNodeIn(*status->snapshot); // which is meant to be stopped
-    if (self.state == NodeState::Ready || (kept && kept->node == node)) {
+    // A kept node is meant to be stopped.
+    if (self.state == NodeState::Ready || isKept(*status->snapshot, node)) {
         return std::nullopt;
     }
     const auto stopped = std::ranges::find(self.services, false, &ServiceState::running);

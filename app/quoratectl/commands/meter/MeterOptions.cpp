@@ -154,6 +154,21 @@ Result<std::optional<qint64>> timeOption(const Arguments& arguments, const char*
     return edge == Edge::End && isDay ? zone.bounds(metering::Period::Day, *time, *time)[1] : *time;
 }
 
+Result<LocalPeriod> localPeriodOf(const Arguments& arguments)
+{
+    const Zone zone = Zone::system();
+    const auto from = timeOption(arguments, "--from", zone, Edge::Begin);
+    const auto until = timeOption(arguments, "--to", zone, Edge::End);
+    if (!from || !until) {
+        return fail(from ? until.error() : from.error());
+    }
+    if (*from && *until && *from >= *until) {
+        return fail(usage(Text::tr("--from must be earlier than --to")));
+    }
+    const auto toTime = [](qint64 millis) { return TimePoint(Millis(millis)); };
+    return LocalPeriod{from->transform(toTime), until->transform(toTime)};
+}
+
 QStringList overlookedZones(const Arguments& arguments, UsageStore& store, const Zone& zone,
                             const std::vector<qint64>& times)
 {

@@ -25,6 +25,12 @@ enum class Edge { Begin, End };
 /// Parses a time option into milliseconds since 1970. For a date, `edge` picks its start or end.
 [[nodiscard]] Result<std::optional<qint64>>
 timeOption(const Arguments& arguments, const char* option, const metering::Zone& zone, Edge edge);
+struct LocalPeriod {
+    std::optional<TimePoint> from{};
+    std::optional<TimePoint> until{};
+};
+/// --from and --to, by this computer's time zone.
+[[nodiscard]] Result<LocalPeriod> localPeriodOf(const Arguments& arguments);
 /// --within, in milliseconds.
 [[nodiscard]] Result<qint64> withinOption(const Arguments& arguments);
 /// --from, --to and --where.
