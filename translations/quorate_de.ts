@@ -31653,7 +31653,7 @@ Weitere Hilfe
     </message>
     <message>
         <source>Its run has started</source>
-        <translation>Sein Lauf hat begonnen</translation>
+        <translation>Der Lauf hat begonnen</translation>
     </message>
     <message>
         <source>The run on %1 has stopped: %2</source>
@@ -31987,8 +31987,8 @@ Weitere Hilfe
         <source>Production would get %n versions that no earlier wave will have run: %1</source>
         <comment>Production would get a version that no earlier wave will have run: %1</comment>
         <translation>
-            <numerusform>Die Produktion bekäme %n Version, die in keiner früheren Welle gelaufen sein wird: %1</numerusform>
-            <numerusform>Die Produktion bekäme %n Versionen, die in keiner früheren Welle gelaufen sein werden: %1</numerusform>
+            <numerusform>Die Produktion bekäme %n Version, die keine frühere Welle erprobt: %1</numerusform>
+            <numerusform>Die Produktion bekäme %n Versionen, die keine frühere Welle erprobt: %1</numerusform>
         </translation>
     </message>
     <message>
@@ -32281,7 +32281,7 @@ Weitere Hilfe
     </message>
     <message>
         <source>Driven by %1</source>
-        <translation>Ihn steuert %1</translation>
+        <translation>Steuerung: %1</translation>
     </message>
     <message>
         <source>No process drives it now</source>
@@ -32291,7 +32291,7 @@ Weitere Hilfe
         <source>Go on without %n clusters…</source>
         <comment>Go on without this cluster…</comment>
         <translation>
-            <numerusform>Ohne %n Cluster fortfahren…</numerusform>
+            <numerusform>Ohne diesen Cluster fortfahren…</numerusform>
             <numerusform>Ohne %n Cluster fortfahren…</numerusform>
         </translation>
     </message>
@@ -32585,7 +32585,7 @@ Weitere Hilfe
     </message>
     <message>
         <source>It is driven by %1.</source>
-        <translation>Ihn steuert %1.</translation>
+        <translation>Steuerung: %1.</translation>
     </message>
     <message>
         <source>%1 has no maintenance window. A rollout may work on it at any time.</source>
@@ -34742,6 +34742,18 @@ Weitere Hilfe
     <message>
         <source>Its latest version is %1</source>
         <translation>Seine neueste Version ist %1</translation>
+    </message>
+    <message>
+        <source>They are upgraded to %1</source>
+        <translation>Sie werden auf %1 aktualisiert</translation>
+    </message>
+    <message>
+        <source>The run on %1 is still stopped</source>
+        <translation>Der Lauf auf %1 ist noch angehalten</translation>
+    </message>
+    <message>
+        <source>Resume or cancel that run first. After a cancel, the rollout starts a new one</source>
+        <translation>Setzen Sie diesen Lauf zuerst fort oder brechen Sie ihn ab. Nach einem Abbruch startet der Rollout einen neuen</translation>
     </message>
 </context>
 <context>
@@ -39419,10 +39431,6 @@ Weitere Hilfe
         <translation>Nicht Teil dieses Rollouts</translation>
     </message>
     <message>
-        <source>That cluster stops, and no further one starts. Runs under way finish. The rollout alerts you and waits. A crash, restart or outage in a soak time halts it too.</source>
-        <translation>Der betroffene Cluster stoppt, und kein weiterer startet. Begonnene Läufe werden zu Ende geführt. Der Rollout benachrichtigt Sie und wartet. Auch ein Absturz, Neustart oder Ausfall in einer Bewährungszeit stoppt ihn.</translation>
-    </message>
-    <message>
         <source>If something fails</source>
         <translation>Wenn etwas fehlschlägt</translation>
     </message>
@@ -39501,6 +39509,10 @@ Weitere Hilfe
     <message>
         <source>That cluster stops, and no further one starts.</source>
         <translation>Dieser Cluster stoppt, und kein weiterer beginnt.</translation>
+    </message>
+    <message>
+        <source>That cluster stops, and no further one starts. Runs under way finish, and nothing is rolled back. The rollout alerts you and waits. A crash, restart or outage in a soak time halts it too.</source>
+        <translation>Der betroffene Cluster stoppt, und kein weiterer startet. Begonnene Läufe werden zu Ende geführt, und nichts wird zurückgerollt. Der Rollout benachrichtigt Sie und wartet. Auch ein Absturz, Neustart oder Ausfall in einer Bewährungszeit stoppt ihn.</translation>
     </message>
 </context>
 <context>

@@ -129,6 +129,19 @@ Verdict say(Severity severity, const Text& head, const TextList& rest)
     return {severity, Text::sentences({head}), Text::sentences(rest)};
 }
 
+/// Empty for a patch.
+Text targetText(const Rollout& plan)
+{
+    std::set<QString> versions;
+    for (const Member& member : membersOf(plan)) {
+        if (!member.to.isEmpty()) {
+            versions.insert(member.to);
+        }
+    }
+    return versions.empty() ? Text()
+                            : Text::tr("They are upgraded to %1").arg(versionList(versions));
+}
+
 Verdict planVerdict(const Rollout& plan, const Windows& windows, TimePoint now)
 {
     if (!plan.blockers.empty() || plan.waves.empty()) {
@@ -155,14 +168,15 @@ Verdict planVerdict(const Rollout& plan, const Windows& windows, TimePoint now)
                 ", "));
     for (const Member& member : membersOf(plan)) {
         if (!member.hosts.empty() && !openingFor(member, windows, now)) {
-            return say(Severity::Warning, ready, {noWindowText(member)});
+            return say(Severity::Warning, ready, {targetText(plan), noWindowText(member)});
         }
     }
     const auto last = forecast(plan, plan.waves.size() - 1, windows, now);
-    return say(Severity::Info, ready,
-               {last ? Text::tr("%1 would be done by about %2")
-                           .arg(nameOf(plan.waves.back()), dayAndTime(last->until, now))
-                     : Text()});
+    return say(
+        Severity::Info, ready,
+        {targetText(plan), last ? Text::tr("%1 would be done by about %2")
+                                      .arg(nameOf(plan.waves.back()), dayAndTime(last->until, now))
+                                : Text()});
 }
 
 TextList findingTexts(const Rollout& rollout)

@@ -118,7 +118,8 @@ RolloutPlanPane::RolloutPlanPane(const UiContext& context, QWidget* parent)
     addFolds();
     auto* failure = new TextLabel(
         theme, TextStyle::Body,
-        tr("That cluster stops, and no further one starts. Runs under way finish. The rollout "
+        tr("That cluster stops, and no further one starts. Runs under way finish, and nothing is "
+           "rolled back. The rollout "
            "alerts you and waits. A crash, restart or outage in a soak time halts it too."),
         this);
     failure->setWordWrap(true);

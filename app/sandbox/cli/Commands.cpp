@@ -14,6 +14,7 @@
 #include <QRegularExpression>
 
 #include <cstdio>
+#include <set>
 
 namespace quorate::sandbox {
 
@@ -127,14 +128,28 @@ Result<void> writeClusterFile(const Settings& settings)
                                     {QStringLiteral("practice"), practice}});
 }
 
+/// Quorate knows a cluster by its addresses, so a new one must not take those of a stopped one.
+std::set<int> portsOfNeighbours(const QString& folder)
+{
+    std::set<int> ports;
+    const QDir parent = QFileInfo(folder).dir();
+    for (const QString& name : parent.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        const Settings other = Settings::load(parent.filePath(name)).value_or(Settings());
+        for (const NodeEntry& node : other.nodes) {
+            ports.insert(node.port);
+        }
+    }
+    return ports;
+}
+
 /// Picks the default ports or the next free range, since users may run several clusters. If none is
 /// free, returns the default so that `up` reports the conflict.
-int choosePorts(int count)
+int choosePorts(int count, const std::set<int>& taken)
 {
     for (int tried = 0; tried < kPortsTried; ++tried) {
         const int first = kPortDefault + tried * kPortStep;
         int port = first;
-        while (port < first + count && portIsFree(port)) {
+        while (port < first + count && !taken.contains(port) && portIsFree(port)) {
             ++port;
         }
         if (port == first + count) {
@@ -174,7 +189,7 @@ Result<Settings> describeCluster(const Options& options, const QString& folder)
         settings.name = own;
     }
     settings.speed = *speed;
-    const int first = *port > 0 ? *port : choosePorts(*count + *spare);
+    const int first = *port > 0 ? *port : choosePorts(*count + *spare, portsOfNeighbours(folder));
     for (int node = 0; node < *count + *spare; ++node) {
         settings.nodes.push_back(
             {QStringLiteral("node-%1").arg(node + 1), first + node, node >= *count});

@@ -33,7 +33,8 @@ struct ClusterState {
     std::map<NodeId, QString> hosts{}; ///< the nodes of one host have the same key in all clusters
     QStringList excluded{};
     UpdateSurvey updates{};
-    Text whyUnknown{}; ///< there are no `updates`
+    Text whyUnknown{};        ///< there are no `updates`
+    bool isSimulated = false; ///< its nodes have no operating system to patch
     TextList cleanup{};
     TextList unfinished{}; ///< runs that the report does not cover
 };

@@ -170,7 +170,9 @@ QJsonObject clusterOf(const ClusterState& cluster, const Input& input)
                          english(cluster.cleanup).join(u"; "));
     }
     addSecurityFixes(open, cluster);
-    addUpdateDoubts(open, cluster, now);
+    if (!cluster.isSimulated) {
+        addUpdateDoubts(open, cluster, now);
+    }
     QJsonObject hosts;
     for (const auto& [node, key] : cluster.hosts) {
         hosts[node.value] = key;

@@ -118,7 +118,8 @@ ReportedState storedStateOf(const RunService& runs, const store::ClusterProfile&
                         .name = cluster.file.name,
                         .environment = cluster.file.environment,
                         .excluded = cluster.file.excludedPackages,
-                        .whyUnknown = Text::tr("The hosts were not asked")};
+                        .whyUnknown = Text::tr("The hosts were not asked"),
+                        .isSimulated = cluster.file.practice.has_value()};
     std::vector<RunSummaryPtr> present = runs.runs();
     std::erase_if(present, [&](const RunSummaryPtr& each) {
         const RunViewPtr view = each->cluster.id == cluster.id ? runs.view(each->id) : nullptr;

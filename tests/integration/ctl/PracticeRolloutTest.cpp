@@ -2,6 +2,7 @@
 // A rollout of two practice clusters, judged by what their nodes have recorded.
 #include "tests/support/Test.h"
 
+#include "app/sandbox/Files.h"
 #include "tests/integration/ctl/Ctl.h"
 
 namespace quorate::ctltest {
@@ -49,9 +50,10 @@ TEST_F(CtlPracticeRollout, ARestartInTheFirstWaveHaltsTheSecondUntilItIsAccepted
     EXPECT_TRUE(
         upgrade("--environment practice --to 2.12.0", 1).output.contains("no package of 2.12.0"));
 
-    const Said waiting =
-        upgrade("--environment practice --to latest --soak 0 --pause-before production", 1);
+    const Said waiting = upgrade(
+        "--environment practice --to latest --ticket CHG-1 --soak 0 --pause-before production", 1);
     ASSERT_EQ(waiting.last()[u"result"], u"awaiting-approval"_s) << waiting.output.toStdString();
+    EXPECT_TRUE(waiting.output.contains("They are upgraded to 2.11.0"));
     EXPECT_EQ(versionsOf(first), QStringList{u"2.11.0"_s});
     EXPECT_EQ(counters(second, 1), untouched());
 
@@ -66,6 +68,9 @@ TEST_F(CtlPracticeRollout, ARestartInTheFirstWaveHaltsTheSecondUntilItIsAccepted
               u"done"_s);
     EXPECT_EQ(versionsOf(second), QStringList{u"2.11.0"_s});
     expectNeverTwoOut(second);
+    const QString folder = first.temporary().path(u"report"_s);
+    call("report --ticket CHG-1 -o " + folder.toUtf8(), 0);
+    EXPECT_TRUE(sandbox::readFile(folder + u"/report.html"_s).value().contains("Nothing is open"));
     EXPECT_EQ(upgrade("--environment practice --to latest", 0).last()[u"result"],
               u"nothing-to-do"_s);
 }

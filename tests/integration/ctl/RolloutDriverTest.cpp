@@ -92,14 +92,15 @@ TEST_F(CtlRolloutDriver, ARunThatAPersonPausedHaltsItAndIsLeftToThatPerson)
     letGo();
     finish(driver, 1);
     static_cast<void>(pause.waitForEnd(kLimit));
-    call("rollout resume --accept run-stopped", 1);
+    EXPECT_THAT(call("rollout resume --accept run-stopped", 1),
+                ::testing::HasSubstr("Resume or cancel that run first"));
     EXPECT_EQ(installs(), "1000");
     call("--cluster lab run resume");
     call("rollout resume --accept run-stopped");
     EXPECT_EQ(installs(), "1111");
     EXPECT_EQ(runCount(), 2);
-    EXPECT_EQ(alerts().count(u"rollout lab"), 2);
-    EXPECT_EQ(alerts().count(u"resolved lab"), 2);
+    EXPECT_EQ(alerts().count(u"rollout lab"), 1);
+    EXPECT_EQ(alerts().count(u"resolved lab"), 1);
 }
 
 TEST_F(CtlRolloutDriver, ARunThatWasCancelledUnwatchedHaltsItAndIsThenPlannedAgain)

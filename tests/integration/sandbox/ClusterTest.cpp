@@ -208,4 +208,24 @@ TEST(PracticeCluster, writesAClusterFileWithoutSecretsAndStartsAgain)
     EXPECT_EQ(test::runProgram(PracticeCluster::program(), {QStringLiteral("--help")}).exitCode, 0);
 }
 
+TEST(PracticeCluster, aNewOneHasItsOwnNameAndLeavesAStoppedNeighbourItsPorts)
+{
+    const test::TempDir parent;
+    const auto startAndStop = [&parent](const QString& name) {
+        const QString folder = parent.path(name);
+        for (const QStringList& words :
+             {QStringList{u"up"_s, u"--system=cm"_s, u"--nodes=1"_s}, QStringList{u"down"_s}}) {
+            EXPECT_EQ(test::runProgram(PracticeCluster::program(),
+                                       words + QStringList{u"--dir"_s, folder})
+                          .exitCode,
+                      0);
+        }
+        return sandbox::readObject(folder + u"/cluster.json"_s).value_or(QJsonObject());
+    };
+    const QJsonObject first = startAndStop(u"practice-cm"_s);
+    const QJsonObject second = startAndStop(u"practice-cm-2"_s);
+    EXPECT_EQ(second[u"name"], u"practice-cm-2"_s);
+    EXPECT_NE(first[u"nodes"][0][u"address"], second[u"nodes"][0][u"address"]);
+}
+
 } // namespace quorate::sandboxtest
