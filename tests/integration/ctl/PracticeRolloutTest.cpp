@@ -68,9 +68,12 @@ TEST_F(CtlPracticeRollout, ARestartInTheFirstWaveHaltsTheSecondUntilItIsAccepted
               u"done"_s);
     EXPECT_EQ(versionsOf(second), QStringList{u"2.11.0"_s});
     expectNeverTwoOut(second);
+    // The accepted finding is open, but no security fix: the nodes have no operating system.
     const QString folder = first.temporary().path(u"report"_s);
     call("report --ticket CHG-1 -o " + folder.toUtf8(), 0);
-    EXPECT_TRUE(sandbox::readFile(folder + u"/report.html"_s).value().contains("Nothing is open"));
+    EXPECT_TRUE(sandbox::readFile(folder + u"/report.html"_s)
+                    .value()
+                    .contains("Something is open on 1 of 2"));
     EXPECT_EQ(upgrade("--environment practice --to latest", 0).last()[u"result"],
               u"nothing-to-do"_s);
 }
