@@ -141,8 +141,8 @@ SameServers withoutBridges(const std::multimap<qint64, SameServers::value_type>&
     std::map<QString, std::set<QString>> groups;
     for (const auto& [shared, link] : links | std::views::reverse) { // the strongest first
         std::set<QString> joined{link.first, link.second};
-        joined.insert_range(groups[link.first]);
-        joined.insert_range(groups[link.second]);
+        std::ranges::copy(groups[link.first], std::inserter(joined, joined.end()));
+        std::ranges::copy(groups[link.second], std::inserter(joined, joined.end()));
         if (std::ranges::any_of(apart, [&joined](const auto& pair) {
                 return joined.contains(pair.first) && joined.contains(pair.second);
             })) {

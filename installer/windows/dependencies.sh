@@ -11,6 +11,13 @@ readonly prefix=$cache/prefix target=x86_64-w64-mingw32
 MAKEFLAGS=-j$(nproc)
 export CC=$target-gcc-posix CXX=$target-g++-posix MAKEFLAGS
 export CMAKE_POLICY_VERSION_MINIMUM=3.5 # CMake 4 refuses projects that ask for an older one
+# shellcheck source=tests/lab/lib/host-image.sh
+source "$here/../../tests/lab/lib/host-image.sh"
+
+die() {
+  echo "$*" >&2
+  exit 1
+}
 
 with_cmake() { # options…
   cmake -S . -B cross -G Ninja --toolchain "$here/mingw.cmake" -DCMAKE_BUILD_TYPE=Release -DCMAKE_FIND_ROOT_PATH="$prefix" \
@@ -122,7 +129,24 @@ build_qtkeychain() {
   with_qt -DBUILD_WITH_QT6=ON -DBUILD_{TRANSLATIONS,TEST_APPLICATION}=OFF
 }
 
+# Quorate itself needs more of C++23 than the standard library of Debian 12's MinGW has. clang.cmake takes Debian 13's from here.
+fetch_newer_mingw() {
+  local work=$cache/apt file
+  [[ ! -d $prefix/mingw ]] || return 0
+  rm -rf "$work"
+  mkdir -p "$work"
+  write_sources "$work"
+  release_apt "$work" trixie apt-get update
+  download_set "$work" mingw trixie mingw-w64-{common,x86-64-dev} {gcc,g++}-mingw-w64-x86-64-posix gcc-mingw-w64-x86-64-posix-runtime
+  for file in "$work"/debs/mingw/*.deb; do
+    dpkg-deb --extract "$file" "$work/files"
+  done
+  mv "$work/files/usr" "$prefix/mingw"
+  rm -rf "$work"
+}
+
 mkdir -p "$prefix"/{include,lib} "$cache"/{done,logs}
+fetch_newer_mingw >&2
 # These are only headers, and the same for every system.
 (cd /usr && cp -r --parents include/{protozero,tl} share/cmake/tl-expected "$prefix")
 for source in zlib sqlite3 openssl postgresql-15 nghttp2 curl libarchive expat yaml-cpp fmtlib spdlog cpp-httplib \

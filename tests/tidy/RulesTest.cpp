@@ -242,6 +242,7 @@ INSTANTIATE_TEST_SUITE_P(
         Planted{"clock", "ui/shell/A.cpp", "auto a = std::chrono::steady_clock::now();"},
         Planted{"sleepless-timer", "core/net/A.cpp", "QElapsedTimer age;"},
         Planted{"sleepless-timer", "app/quoratectl/A.cpp", "QDeadlineTimer limit(a);"},
+        Planted{"newer-library", "core/run/A.cpp", "all.append_range(more);"},
         Planted{"random", "core/run/A.cpp", "int a = rand();"},
         Planted{"random", "core/run/A.cpp", "std::random_device device;"},
         Planted{"open-file", "core/run/A.cpp", "if (file.open(QIODevice::ReadOnly)) {"},

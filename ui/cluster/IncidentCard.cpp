@@ -219,7 +219,8 @@ void IncidentCard::showTrouble(service::ClusterService& cluster,
     if (const auto access = accessProblem(*status)) {
         actions.push_back(linkAction(access->id, access->action, Beside));
     }
-    actions.append_range(nodeActions(cluster, node, isLogFirst ? Primary : Beside));
+    std::ranges::move(nodeActions(cluster, node, isLogFirst ? Primary : Beside),
+                      std::back_inserter(actions));
     const bool isOutage = service::headlineOf(*status).state == quorum::ClusterState::Lost;
     ProblemCard::Content content{
         isOutage ? Glyph::Cross : Glyph::Triangle, isOutage ? Tone::Bad : Tone::Warn,
