@@ -73,12 +73,21 @@ Zone::Zone(const QTimeZone& zone)
     const QDateTime last(QDate(kYearLast, 1, 1), QTime(0, 0), kUtc);
     m_spans.push_back(
         {std::numeric_limits<qint64>::min(), qint64(zone.offsetFromUtc(first)) * 1000});
-    if (zone.hasTransitions()) {
-        for (const QTimeZone::OffsetData& change : zone.transitions(first, last)) {
-            const qint64 offset = qint64(change.offsetFromUtc) * 1000;
-            if (offset != m_spans.back().offset) {
-                m_spans.push_back({change.atUtc.toMSecsSinceEpoch(), offset});
-            }
+    // QTimeZone::transitions never returns on Windows for Perth and a few other zones, where the
+    // transition after a certain time is that time again.
+    for (QDateTime at = first; at < last;) {
+        const QTimeZone::OffsetData change = zone.nextTransition(at);
+        if (!change.atUtc.isValid() || change.atUtc > last) {
+            return;
+        }
+        if (change.atUtc <= at) {
+            at = at.addDays(1);
+            continue;
+        }
+        at = change.atUtc;
+        const qint64 offset = qint64(change.offsetFromUtc) * 1000;
+        if (offset != m_spans.back().offset) {
+            m_spans.push_back({at.toMSecsSinceEpoch(), offset});
         }
     }
 }

@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QSet>
@@ -22,8 +23,9 @@ std::vector<CasePlace> casesOfProgram()
     for (int suiteAt = 0; suiteAt < all.total_test_suite_count(); ++suiteAt) {
         const testing::TestSuite& suite = *all.GetTestSuite(suiteAt);
         for (int at = 0; at < suite.total_test_count(); ++at) {
-            cases.push_back({QString::fromUtf8(suite.name()),
-                             QString::fromUtf8(suite.GetTestInfo(at)->file())});
+            cases.push_back(
+                {QString::fromUtf8(suite.name()),
+                 QDir::fromNativeSeparators(QString::fromUtf8(suite.GetTestInfo(at)->file()))});
         }
     }
     return cases;

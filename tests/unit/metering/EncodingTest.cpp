@@ -59,6 +59,10 @@ TEST_F(Encodings, AreNeverGuessed)
     options.encoding = text("windows-1251");
     take(cyrillic);
     EXPECT_EQ(rows(), sessionOf("Иван"));
+}
+
+TEST_F(Encodings, OfSeveralBytesAreCheckedToo)
+{
     options.encoding = text("Shift_JIS");
     EXPECT_TRUE(refusalOf(tableOf("\x83\n"))
                     .starts_with("Line 2, column 37: the text is not valid Shift_JIS"));
