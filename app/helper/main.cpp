@@ -23,11 +23,21 @@ constexpr unsigned long kMemoryBytesMax = 512UL * 1024 * 1024;
 constexpr int kOutputsMax = 2;            ///< enough to tell that there is more than one
 constexpr std::size_t kProgramsMax = 512; ///< one helper serves the definitions of all clusters
 /// Keeps two things as they are in jq 1.6: tonumber allows white space around the number, and
-/// error(null) has no output. There is no line break, so that errors keep their line numbers.
+/// error(null) has no output. jq 1.6's own mktime and fromdate are an hour off in summer time, and
+/// fail on Windows. There is no line break, so that errors keep their line numbers.
 constexpr const char* kPrelude =
     R"jq(def _tonumber: tonumber; )jq"
     R"jq(def tonumber: (strings | gsub("^\\s+|\\s+$"; "")) // . | _tonumber; )jq"
-    R"jq(def error(message): message | values | error; )jq";
+    R"jq(def error(message): message | values | error; )jq"
+    // The year is counted from March, so that a leap day is its last.
+    R"jq(def mktime: (if .[1] < 2 then [.[0] - 1, .[1] + 10] else [.[0], .[1] - 2] end) as [$y, $m] )jq"
+    R"jq(| (365 * $y + ($y / 4 | floor) - ($y / 100 | floor) + ($y / 400 | floor) )jq"
+    R"jq(+ ((153 * $m + 2) / 5 | floor) + .[2] - 719469) * 86400 )jq"
+    R"jq(+ .[3] * 3600 + .[4] * 60 + (.[5] | floor); )jq"
+    R"jq(def fromdateiso8601: (match("^(\\d{4})-(0\\d|1[0-2])-([0-3]\\d)T(..):(..):(..)Z$") )jq"
+    R"jq(// error("\(tojson) is no time in UTC")) )jq"
+    R"jq(| [.captures[].string | _tonumber] | .[1] -= 1 | mktime; )jq"
+    R"jq(def fromdate: fromdateiso8601; )jq";
 
 void writeLine(const QByteArray& line)
 {

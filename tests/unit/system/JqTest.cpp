@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/system/Jq.h"
+#include "tests/support/ChildProcess.h"
 #include "tests/unit/system/LocalHosts.h"
+
+#include <QDateTime>
+#include <QJsonDocument>
 
 namespace quorate::platform::described {
 namespace {
@@ -26,6 +30,25 @@ TEST(Jq, AnswersAsVersion16Does)
     EXPECT_EQ(evaluated(R"({n: [" 7\r\n", 8, "9 9", null | tonumber?], e: [error(null)]})")
                   .value_or(QJsonObject()),
               (QJsonObject{{u"n"_s, QJsonArray{7, 8}}, {u"e"_s, QJsonArray()}}));
+}
+
+TEST(Jq, ReadsTimesInUtcWhateverTheComputersZone)
+{
+    QJsonArray times;
+    QJsonArray seconds;
+    // A step of eleven days and a bit reaches every month, and the leap days around 2100.
+    for (qint64 at = 0; at < 4'200'000'000; at += 999'983) {
+        times.append(QDateTime::fromSecsSinceEpoch(at).toUTC().toString(Qt::ISODate));
+        seconds.append(at);
+    }
+    times.append(u"2027-07-01 00:00"_s);
+    const QJsonArray request{u"map(fromdate?)"_s, times, 60'000, 60'000};
+    test::ChildProcess helper;
+    helper.setEnvironment(u"TZ"_s, u"CET-1CEST,M3.5.0,M10.5.0/3"_s);
+    ASSERT_TRUE(helper.start(test::buildPath(u"bin/quorate-helper"_s), {u"--jq"_s},
+                             QJsonDocument(request).toJson(QJsonDocument::Compact) + '\n'));
+    EXPECT_EQ(helper.waitForEnd(), 0);
+    EXPECT_EQ(QJsonDocument::fromJson(helper.output())[u"outputs"][0].toArray(), seconds);
 }
 
 TEST(Jq, TellsLargeIdsApart)
