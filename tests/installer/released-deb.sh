@@ -14,7 +14,7 @@ if [[ ! -e $cache/quorate.deb ]]; then
     cd "$cache/source"
     cmake -S . -B build -G Ninja -DCMAKE_CXX_COMPILER=clang++ -DCMAKE_EXE_LINKER_FLAGS=-fuse-ld=lld -DQUORATE_TESTS=OFF
     cmake --build build -j "$(nproc)" --target quorate quoratectl quorate-sandbox
-    cpack --config build/CPackConfig.cmake -D CPACK_DEBIAN_COMPRESSION_TYPE=gzip
+    cpack --config build/CPackConfig.cmake -G DEB -D CPACK_DEBIAN_COMPRESSION_TYPE=gzip
     mv build/packages/quorate_*.deb "$cache/quorate.deb"
   ) >"$cache/build.log" 2>&1
   rm -rf "$cache/source"
