@@ -156,6 +156,9 @@ TEST_F(CtlAnswers, ARunningMonitorFollowsTheAnswersAndTheStatusDoesNot)
     QFile::remove(hosts.path("b/ill"));
     QFile::remove(hosts.path("c/ill"));
     ASSERT_TRUE(monitor.waitForOutput(QRegularExpression(u"Resolved"_s), Seconds(90)));
+    // The monitor times the end of the alert and that of the acknowledgement separately.
+    EXPECT_TRUE(
+        sandboxtest::eventually([this] { return activity().contains("is resolved"); }, 60'000));
     EXPECT_TRUE(json(u"issue list"_s).value(u"acknowledgements").toArray().isEmpty());
     EXPECT_THAT(activity(),
                 testing::ContainsRegex("has ended: the issue is resolved.*acknowledged.*"
