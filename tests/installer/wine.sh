@@ -52,7 +52,8 @@ check_unit() {
     cp "$build/tests/$name.exe" "$installed"
     # With CI=true, the tests that need a Linux server would fail instead of being skipped.
     CI=false QUORATE_SOURCE_DIR=Z:$here/../.. QUORATE_BINARY_DIR=Z:$build QUORATE_TEST_SLOWNESS=3 WINEQT_PLUGIN_PATH=Z:$build/files \
-      timeout 600 wine "$name.exe" --gtest_filter="$filter" --gtest_color=no >"$results/$name.log" 2>&1 || failed+=("$name")
+      timeout 600 wine "$name.exe" --gtest_filter="$filter" --gtest_color=no >"$results/$name.log" 2>&1 &&
+      grep -q '^\[  PASSED  \]' "$results/$name.log" || failed+=("$name") # under Wine, a program that is terminated exits with 0
     rm "$installed/$name.exe"
   done
   rm "$installed/Qt6Test.dll"
