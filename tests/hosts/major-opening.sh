@@ -102,7 +102,7 @@ case_eighteen() {
   lab load
   part returns_for_slow_consumer
   upgrade ctl --report report
-  expect_output 'PostgreSQL 15\.[0-9]+.* 18'
+  expect_output 'Version: 15\.[0-9]+ → 18\.'
   expect_no_lost_write
   finish --report finished
   expect_whole 18
