@@ -6,6 +6,7 @@
 #include "tests/fixtures/UnpatchedEstate.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/HeadlineBar.h"
+#include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/shell/SideList.h"
 
@@ -140,6 +141,21 @@ TEST_F(RolloutWindow, TestAndProductionTakeAtMostEightClicks)
     EXPECT_EQ(stored().phase, RolloutPhase::Done);
     EXPECT_EQ(find<HeadlineBar>("rolloutHeadline")->content().tone, Tone::Ok);
     EXPECT_LE(clicks, 8);
+}
+
+TEST_F(RolloutWindow, ADoubtfulRunHasNoGreenTick)
+{
+    openEstate();
+    rollouts->doubtful = {testCluster};
+    startPatch();
+    drive(kDay);
+    const auto toneOf = [this](const QString& member) {
+        const QWidget* line = window->shownPane()->findChild<QWidget*>(member)->parentWidget();
+        return line->findChild<StatusPill*>()->tone();
+    };
+    ASSERT_EQ(stateInWave(0), MemberState::Done);
+    EXPECT_EQ(toneOf(u"member-kv-test"_s), Tone::Warn);
+    EXPECT_EQ(toneOf(u"member-kv-staging"_s), Tone::Ok);
 }
 
 TEST_F(RolloutWindow, TheKeyboardAloneStartsIt)
