@@ -34632,8 +34632,8 @@ Weitere Hilfe
         <translation>Host erneut prüfen</translation>
     </message>
     <message>
-        <source>Every write since the upgrade is lost. PostgreSQL is stopped until the kept replica ({keep}) has become the primary. There is no standby until the others have been copied.</source>
-        <translation>Alle Schreibvorgänge seit dem Upgrade gehen verloren. PostgreSQL ist gestoppt, bis das zurückbehaltene Replikat ({keep}) Primärserver ist. Es gibt keinen Standby, bis die anderen kopiert sind.</translation>
+        <source>What clients have written to the new version is lost. PostgreSQL is stopped until the kept replica ({keep}) has become the primary. There is no standby until the others have been copied.</source>
+        <translation>Was in die neue Version geschrieben wurde, geht verloren. PostgreSQL ist gestoppt, bis das zurückbehaltene Replikat ({keep}) Primärserver ist. Es gibt keinen Standby, bis die anderen kopiert sind.</translation>
     </message>
     <message>
         <source>On %1, only the last 8 MB were read of %2</source>

@@ -9,8 +9,8 @@ purpose: rollback
 users:
   cut-off: true
   impact: >-
-    Every write since the upgrade is lost. PostgreSQL is stopped until the kept replica ({keep}) has become the primary. There is no
-    standby until the others have been copied.
+    What clients have written to the new version is lost. PostgreSQL is stopped until the kept replica ({keep}) has become the
+    primary. There is no standby until the others have been copied.
 undo: Until the kept replica is promoted, a failure or a cancel starts the upgraded nodes again.
 releases: $keep
 stabilisation: $stabilisation
