@@ -297,7 +297,8 @@ case_two_nodes() {
 
 # ---------------------------------------------------------------------------------------------------- interruptions
 
-readonly steps_before_no_return=(pause detach mark_kept pause_pooler stop_primary convert)
+readonly steps_before_stop=(pause detach mark_kept pause_pooler) steps_from_stop=(stop_primary convert)
+readonly steps_before_no_return=("${steps_before_stop[@]}" "${steps_from_stop[@]}")
 readonly steps_of_rollback=(abandon promote rebuild)
 readonly steps_after_no_return=(start_new resume_pooler resume_patroni analyse keep rebuild restore_strict_mode)
 
@@ -399,15 +400,26 @@ returns_after_power_cut() { # event [primary afterwards]
   expect_equal "the primary" "$(lab leader)" "${2:-$primary}"
 }
 
-case_power_cut_before_no_return() {
+return_from_each() { # steps…
   local step
-  start_with_holds debian
-  suspend_at "$primary" pg_upgrade /var/lib/postgresql/15/main/global/pg_control.old
-  part returns_after_power_cut pg_upgrade
-  for step in "${steps_before_no_return[@]}"; do
+  for step in "$@"; do
     hold_steps "$step"
     part returns_after_power_cut "$step"
   done
+}
+
+# Each cut needs an upgrade of its own, so one case would not have the time for all.
+case_power_cut_before_stop() {
+  start_with_holds debian
+  return_from_each "${steps_before_stop[@]}"
+  expect_no_harm
+}
+
+case_power_cut_before_no_return() {
+  start_with_holds debian
+  suspend_at "$primary" pg_upgrade /var/lib/postgresql/15/main/global/pg_control.old
+  part returns_after_power_cut pg_upgrade
+  return_from_each "${steps_from_stop[@]}"
   hold_steps verify_new
   part returns_after_power_cut verify_new "$kept"
   expect_no_harm
